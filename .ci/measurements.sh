@@ -9,24 +9,18 @@ suite_bench-memory() {
   measure 'uniform choice, weights and memory on 2^20 and 2^22 nodes' npm run --silent bench -- --rows default,weights,memory --nodes 1048576,4194304
   measure 'the event engine up to a million nodes' npm run --silent bench -- --time
   measure 'timed protocols' npm run --silent bench -- --protocols
-  measure 'the SI process beside EoN and NDlib' npm run --silent bench -- --spreading
   measure 'sir and cascade beside graph-tool and cynetdiff' npm run --silent bench -- --epidemics
   measure 'whole commands of gossip best' npm run --silent bench -- --best
   measure 'strategies that learn' npm run --silent bench -- --learning
-  measure 'ten million nodes' npm run --silent bench -- --large
   measure 'whole commands, with and without the kernel' node bench/commands.ts
   measure 'pictures, a dense running cluster and the library' node bench/slow-paths.ts
   measure 'measures of graphs beside graphology-metrics' node bench/graphology-metrics.ts
 }
 
-suite bench-sockets long 80 'deno minio data' 'exchanges over TCP, node services, silent connections, half an hour of runs'
+suite bench-sockets long 50 'deno minio data' 'exchanges over TCP, and node services with their runner'
 suite_bench-sockets() {
-  measure 'sockets' npm run --silent bench -- --sockets
   measure 'node services and their runner' npm run --silent bench -- --node-services
   measure 'one exchange' node bench/transport.ts
-  measure '10,000 connections that say nothing' node bench/silent-connections.ts
-  measure '80,000 calls without a message' node bench/silent-calls.ts
-  measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
 }
 
 suite bench-news long 25 '' 'news among node services on their own clocks, beside its prediction, and their heap over ten minutes'
@@ -66,9 +60,8 @@ suite_bench-page() {
   measure 'frames per second, transferred bytes, cost of followers' node e2e/page/speed.ts
 }
 
-suite long-storage long 30 minio 'objects per second, and runners that are killed at 50 moments'
+suite long-storage long 30 minio 'runners that are killed at 50 moments'
 suite_long-storage() {
-  measure 'objects stored per second' node bench/storage.ts
   measure 'runners are killed at 50 moments each, and resumed' node e2e/storage/killed-and-resumed.ts 50
 }
 

@@ -12,8 +12,6 @@ const ALL_ROWS = [...ROWS, ...MORE_ROWS];
 const namesOf = (rows: readonly Row[]): string => rows.map(({ name }) => name).join(', ');
 const FEWEST_NODES = 100;
 const MAX_NODES = 2 ** 22;
-/** Duration in minutes. */
-const SOAK = 30;
 
 const HELP = `npm run bench -- [flags]
 
@@ -47,14 +45,9 @@ Members that carry entries, beside memberlist, with Go, as root on Linux:
 One of the other measurements:
   --state-file         Put on a node with STATE_FILE, beside one without and a bare synced write
   --time               the event engine up to a million nodes, and with many items
-  --spreading          the SI process, beside EoN and NDlib
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
   --best               whole commands of gossip best, up to 100,000 nodes
-  --learning           strategies that learn, beside default_complex_memory
-  --large              ten million nodes
-  --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
-  --sockets            over TCP
-  --soak [minutes] [--share <cores>]  over TCP for ${SOAK} minutes, or as given`;
+  --learning           strategies that learn, beside default_complex_memory`;
 
 try {
   const flag = { type: 'boolean' } as const;
@@ -66,21 +59,15 @@ try {
       nodes: text,
       seconds: text,
       beside: text,
-      share: text,
       help: flag,
       time: flag,
       protocols: flag,
       'node-services': flag,
       entries: flag,
       'state-file': flag,
-      spreading: flag,
       epidemics: flag,
       best: flag,
       learning: flag,
-      large: flag,
-      graphs: flag,
-      sockets: flag,
-      soak: flag,
     },
   });
   const others = {
@@ -98,23 +85,12 @@ try {
         createFolder(),
       ),
     'state-file': async () => (await import('./state-file.ts')).measureStateFile(createFolder()),
-    spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
     best: async () => (await import('./best.ts')).measureBest(createFolder()),
     learning: async () => (await import('./learning.ts')).measureLearning(createFolder()),
-    large: async () => (await import('./large.ts')).simulateLarge(),
-    graphs: async () => (await import('./graphs.ts')).compareGraphs(),
-    sockets: async () => (await import('./sockets.ts')).sockets(),
-    soak: async () =>
-      (await import('./soak.ts')).soak(
-        Number(positionals[0] ?? SOAK),
-        Number(values.share ?? Infinity),
-      ),
   };
   const hasOwnRows = values.protocols || values['node-services'];
-  const given = Object.keys(values).filter(
-    (name) => name !== 'share' && !(name === 'beside' && hasOwnRows),
-  );
+  const given = Object.keys(values).filter((name) => !(name === 'beside' && hasOwnRows));
   const other = given.find((name): name is keyof typeof others => name in others);
   if (values.help) {
     console.log(HELP);
@@ -125,7 +101,7 @@ try {
       `--${given.join(' and --')} are of different measurements: run them one by one`,
     );
   }
-  if (other !== 'soak' && other !== 'entries' && !hasOwnRows && positionals.length > 0) {
+  if (other !== 'entries' && !hasOwnRows && positionals.length > 0) {
     throw new Error(`${positionals[0]} is no flag: --help lists them`);
   }
   const table = tableOf(values);

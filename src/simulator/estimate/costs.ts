@@ -1,8 +1,8 @@
 /**
  * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a machine on which the probe of
  * `measureSlowdown` takes `PROBE`. On other machines, all times scale by about the same factor. Most costs are the
- * rounded slope of a line fitted to measurements, and some rest on only a few commands. bench/needs/main.ts and
- * bench/estimates.ts check them.
+ * rounded slope of a line fitted to measurements, and some rest on only a few commands. bench/estimates.ts
+ * checks the times and the sizes of results.
  *
  * Many costs are given per slot. A slot is a position in a graph's arrays, so a graph has nodes + 2 * edges slots.
  */
