@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ENTRY_ROWS, measureEntries } from './entries/main.ts';
-import { measureNodeServices, NODE_SERVICE_ROWS } from './node-services.ts';
-import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './protocols.ts';
-import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.ts';
+import { ENTRY_ROWS, measureEntries } from './member/entries.ts';
+import { measureNodeServices, NODE_SERVICE_ROWS } from './node/node-services.ts';
+import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './simulator/protocols.ts';
+import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './simulator/rounds.ts';
 
 const ALL_ROWS = [...ROWS, ...MORE_ROWS];
 const namesOf = (rows: readonly Row[]): string => rows.map(({ name }) => name).join(', ');
@@ -71,7 +71,7 @@ try {
     },
   });
   const others = {
-    time: async () => (await import('./events.ts')).measureEvents(createFolder()),
+    time: async () => (await import('./simulator/events.ts')).measureEvents(createFolder()),
     protocols: () =>
       measureProtocols(parseProtocolRows(positionals[0]), createFolder(), table.beside),
     'node-services': () =>
@@ -84,10 +84,12 @@ try {
         parseRows('--entries', positionals[0] ?? 'all', Object.keys(ENTRY_ROWS)),
         createFolder(),
       ),
-    'state-file': async () => (await import('./state-file.ts')).measureStateFile(createFolder()),
-    epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
-    best: async () => (await import('./best.ts')).measureBest(createFolder()),
-    learning: async () => (await import('./learning.ts')).measureLearning(createFolder()),
+    'state-file': async () =>
+      (await import('./member/state-file.ts')).measureStateFile(createFolder()),
+    epidemics: async () =>
+      (await import('./simulator/epidemics.ts')).compareEpidemics(createFolder()),
+    best: async () => (await import('./analysis/best.ts')).measureBest(createFolder()),
+    learning: async () => (await import('./simulator/learning.ts')).measureLearning(createFolder()),
   };
   const hasOwnRows = values.protocols || values['node-services'];
   const given = Object.keys(values).filter((name) => !(name === 'beside' && hasOwnRows));
@@ -110,7 +112,7 @@ try {
   else {
     const folder = createFolder();
     await measureRounds(table, folder);
-    if (given.length === 0) await (await import('./events.ts')).compareFlood(folder);
+    if (given.length === 0) await (await import('./simulator/events.ts')).compareFlood(folder);
   }
   console.log('Results were not written.');
 } catch (error) {

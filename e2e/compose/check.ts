@@ -8,10 +8,10 @@ import { parse } from 'yaml';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { auditPage } from '../page/audit-page.ts';
-import { resetAndPlay, selectNode, showsMoment } from '../page/nodes-screen.ts';
-import { runLink, saidAt } from '../page/run-screen.ts';
-import { openTab } from '../page/tab.ts';
+import { auditPage } from '../apps/web-ui/audit-page.ts';
+import { resetAndPlay, selectNode, showsMoment } from '../apps/web-ui/nodes-screen.ts';
+import { runLink, saidAt } from '../apps/web-ui/run-screen.ts';
+import { openTab } from '../apps/web-ui/tab.ts';
 
 const DEADLINE = 300_000;
 const [program, ...leading] = process.argv.slice(2);

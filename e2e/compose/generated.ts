@@ -10,9 +10,14 @@ import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { readHistory } from '../page/grpcurl.ts';
-import { compareHistories, resetAndPlay, selectNode, showsMoment } from '../page/nodes-screen.ts';
-import { openTab } from '../page/tab.ts';
+import { readHistory } from '../apps/web-ui/grpcurl.ts';
+import {
+  compareHistories,
+  resetAndPlay,
+  selectNode,
+  showsMoment,
+} from '../apps/web-ui/nodes-screen.ts';
+import { openTab } from '../apps/web-ui/tab.ts';
 
 const DEADLINE = 600_000;
 const [program, ...leading] = process.argv.slice(2);

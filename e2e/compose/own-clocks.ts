@@ -12,8 +12,8 @@ import { gossip, gossipWith } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { showsMoment } from '../page/nodes-screen.ts';
-import { openTab } from '../page/tab.ts';
+import { showsMoment } from '../apps/web-ui/nodes-screen.ts';
+import { openTab } from '../apps/web-ui/tab.ts';
 
 const DEADLINE = 300_000;
 const cwd = temporaryFolder();

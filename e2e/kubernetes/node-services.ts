@@ -25,9 +25,9 @@ import {
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { auditPage } from '../page/audit-page.ts';
-import { selectNode } from '../page/nodes-screen.ts';
-import { inContext, WIDE } from '../page/tab.ts';
+import { auditPage } from '../apps/web-ui/audit-page.ts';
+import { selectNode } from '../apps/web-ui/nodes-screen.ts';
+import { inContext, WIDE } from '../apps/web-ui/tab.ts';
 
 const EXAMPLE = 'examples/kubernetes/node-services/kite.yaml';
 const SERIES = 'series-low-degree';

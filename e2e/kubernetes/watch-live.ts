@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { launchChromium } from '../../testing/chromium.ts';
 import { NAMESPACE, remove, withStorage } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
-import { serve } from '../page/served.ts';
-import { gossip, inTab } from '../page/stage.ts';
+import { serve } from '../apps/web-ui/served.ts';
+import { gossip, inTab } from '../apps/web-ui/stage.ts';
 
 const FLAGS = `--name watched --live --protocol flood --nodes 12 --nodes-per-host 6 --latency 40ms..120ms --items 30 --item-interval 1s --duration 30s --repetitions 1 --seed 1 --on kubernetes --namespace ${NAMESPACE}`;
 

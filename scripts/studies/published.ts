@@ -6,7 +6,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readGroups } from '../../e2e/published/runs.ts';
+import { readGroups } from '../../e2e/simulator/published/runs.ts';
 import { ratioOverGraphs } from '../../src/analysis/compare/data/contrast.ts';
 import { mean } from '../../src/base/statistics/index.ts';
 import { publicData } from '../../testing/public-data.ts';

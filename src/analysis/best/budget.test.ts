@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { costOf, countNewRuns, planBudget } from './budget.ts';
 
 const ROUNDS = 5.375;
-/** The nodes and edges of the examples, of the graphs of e2e/statistics/best.ts, and of two at the limits. */
+/** The nodes and edges of the examples, of the graphs of e2e/analysis/statistics/best.ts, and of two at the limits. */
 const SPARSE = {
   karate: [34, 78],
   gnutella: [1000, 1170],

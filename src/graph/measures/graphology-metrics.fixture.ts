@@ -1,4 +1,4 @@
-/** For tests and bench/graphology-metrics.ts: the measures that both we and graphology-metrics compute. */
+/** For tests and bench/graph/graphology-metrics.ts: the measures that both we and graphology-metrics compute. */
 import type { UndirectedGraph } from 'graphology';
 import metrics from 'graphology-metrics';
 import type { Computations } from './computations.ts';

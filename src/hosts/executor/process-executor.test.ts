@@ -6,7 +6,7 @@ import { BASE } from '../../simulator/model/configuration.fixture.ts';
 import { createProcessExecutor } from './process-executor.ts';
 import { type Processes, startProcesses } from './processes.ts';
 
-// Lost hosts are tested in e2e/runs/lost-hosts.test.ts.
+// Lost hosts are tested in e2e/hosts/lost-hosts.test.ts.
 test('closing an executor during the start of its processes leaves none', async () => {
   let begun = null as Promise<Processes> | null;
   const executor = createProcessExecutor({

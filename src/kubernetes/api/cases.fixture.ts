@@ -1,4 +1,4 @@
-// The cases of kubeconfigs. cases.test.ts tries them with Gossip, and e2e/clients/kubeconfig.ts with kubectl beside it.
+// The cases of kubeconfigs. cases.test.ts tries them with Gossip, and e2e/kubernetes/kubeconfig.ts with kubectl beside it.
 import { delimiter, join } from 'node:path';
 import { stringify } from 'yaml';
 import { CLIENT, type MockCluster, type MockFiles } from './mock-kubernetes.fixture.ts';

@@ -1,7 +1,7 @@
 /**
  * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a machine on which the probe of
  * `measureSlowdown` takes `PROBE`. On other machines, all times scale by about the same factor. Most costs are the
- * rounded slope of a line fitted to measurements, and some rest on only a few commands. bench/estimates.ts
+ * rounded slope of a line fitted to measurements, and some rest on only a few commands. bench/simulator/estimates.ts
  * checks the times and the sizes of results.
  *
  * Many costs are given per slot. A slot is a position in a graph's arrays, so a graph has nodes + 2 * edges slots.
@@ -52,7 +52,7 @@ export const CACHED_SLOTS = 2_000_000;
 /**
  * The time per exchange in the `lanes` loop, as a fraction of the `EXCHANGE` time. That loop simulates several runs at
  * once with vector instructions. The value lies between the fractions for algorithms with and without memory, going by
- * the times in bench/rounds.ts.
+ * the times in bench/simulator/rounds.ts.
  */
 export const LANES_TIME_FACTOR = 0.25;
 /** The fixed seconds per run in a single process, in addition to the time of its exchanges. */

@@ -104,7 +104,7 @@ const percent = (example: string) =>
 
 /**
  * The smallest number of repetitions that `until` accepts. With fewer runs, the confidence intervals miss the true
- * value too often (see e2e/statistics/until.ts).
+ * value too often (see e2e/analysis/statistics/until.ts).
  */
 const MIN_RUNS = 20;
 const runs = z.int().min(MIN_RUNS, `it must be at least ${MIN_RUNS}`).max(1_000_000);

@@ -1,4 +1,4 @@
-/** What `gossip cluster` refuses before it starts a process. e2e/commands/cluster.test.ts has the rest. */
+/** What `gossip cluster` refuses before it starts a process. e2e/apps/cli/cluster.test.ts has the rest. */
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';

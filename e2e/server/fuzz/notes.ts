@@ -1,0 +1,101 @@
+import fc from 'fast-check';
+import { MEMBER_PREFIX } from '../../../src/node/entries/store.ts';
+import { createSeal, type NoteInit } from '../../../src/node/sealed/seal.ts';
+import { EXCHANGE_PATH } from '../../../src/transport/http.ts';
+import { formatPeerMessage } from '../../../src/transport/tcp/messages.ts';
+import { MAX_SEALED_BYTES, type SealedMessage } from '../../../src/transport/transport.ts';
+import { spoiled } from './bytes.ts';
+import { http1, http2 } from './http.ts';
+
+/** A node with a period, as its peers know it. */
+export interface Receiver {
+  readonly name: string;
+  readonly origin: number;
+  readonly port: number;
+  readonly peerPort: number;
+  readonly peerToken: string;
+}
+
+const NAMES = ['x', 'y', '__proto__'];
+
+/** Most are valid, or the node would refuse nearly all notes before it looks at them. */
+const count = fc.oneof(
+  { arbitrary: fc.nat(9), weight: 40 },
+  { arbitrary: fc.constantFrom(2 ** 32, 2 ** 52, 2 ** 53 - 1), weight: 10 },
+  fc.constantFrom(-1, 0.5, 2 ** 53, Infinity, Number.NaN),
+);
+
+/** The node calls the addresses in a note, so each is either invalid or its own. */
+function notesOf({ name, origin, port, peerPort }: Receiver): fc.Arbitrary<NoteInit> {
+  const member = fc.constantFrom(name, '', ...NAMES);
+  const address = fc.constantFrom(`127.0.0.1:${peerPort}`, `http://127.0.0.1:${port}`, '', '[');
+  const contact = fc.tuple(member, address).map((parts) => parts.join('='));
+  const suspicion = contact.map((listed) => `?${listed}`);
+  const anyOrigin = fc.oneof(count, fc.constant(origin));
+  const text = fc.oneof(
+    { arbitrary: fc.string({ unit: 'binary', maxLength: 2 }), weight: 20 },
+    fc.constantFrom('__proto__', 'x'.repeat(70_000)),
+  );
+  const write = (key: fc.Arbitrary<string>, value: fc.Arbitrary<string | undefined>) =>
+    fc.record({ key, value, stamp: count, origin: anyOrigin, seq: count });
+  const entry = write(
+    text.filter((key) => !key.startsWith(MEMBER_PREFIX)),
+    fc.option(text, { nil: undefined }),
+  );
+  const membership = write(
+    member.map((one) => MEMBER_PREFIX + one),
+    fc.option(fc.oneof(contact, suspicion), { nil: undefined }),
+  );
+  const flag = fc.boolean();
+  const fields = {
+    to: fc.constantFrom(name, name, '', 'other'),
+    value: fc.integer(),
+    hash: fc.double(),
+    writes: fc.array(fc.oneof(entry, membership), { maxLength: 4 }),
+    heads: fc.array(fc.record({ origin: anyOrigin, seq: count }), { maxLength: 3 }),
+    leaving: flag,
+    contact,
+    compares: flag,
+    repair: fc.record({ origin: anyOrigin, after: count, maxBytes: fc.nat(), complete: flag }),
+    position: count,
+    through: count,
+    catchingUp: flag,
+    callsBack: flag,
+  };
+  return fc.record(fields, { requiredKeys: [] });
+}
+
+/** Returns garbage, and notes with hostile fields under the node's token or another. Only their seals are random. */
+function sealedMessagesOf(receiver: Receiver): fc.Arbitrary<SealedMessage> {
+  const seals = [receiver.name, ...NAMES].map((name) => createSeal(name, [receiver.peerToken]));
+  const sealed = fc
+    .tuple(fc.nat(seals.length), notesOf(receiver))
+    .map(([index, note]) => (seals[index] ?? createSeal('x', ['another'])).seal(note));
+  const text = fc.oneof(
+    fc.base64String({ maxLength: 200, size: 'max' }),
+    fc.string({ unit: 'binary' }),
+    fc.integer({ min: -40, max: 40 }).map((more) => 'A'.repeat(MAX_SEALED_BYTES + more)),
+  );
+  const name = fc.oneof(fc.constantFrom(...NAMES), fc.string({ unit: 'binary' }));
+  return fc.oneof({ arbitrary: sealed, weight: 4 }, fc.record({ name, sealed: text }));
+}
+
+/** Returns valid and invalid sealed messages, as the bytes of a connection to the peer port. */
+export function notesOverTcp(receiver: Receiver): fc.Arbitrary<Uint8Array> {
+  const framing = fc.constantFrom('keep-alive', 'keep-alive', 'close', 'none');
+  const bytes = fc
+    .tuple(sealedMessagesOf(receiver), framing)
+    .map((parts) => Buffer.from(formatPeerMessage(...parts)));
+  return spoiled(bytes, 4);
+}
+
+/** Returns the same over HTTP. */
+export function notesOverHttp(receiver: Receiver): fc.Arbitrary<Uint8Array> {
+  const headers = { 'content-type': 'application/json' };
+  const json = sealedMessagesOf(receiver).map((message) => Buffer.from(JSON.stringify(message)));
+  return fc
+    .tuple(spoiled(json, 4), fc.constantFrom(http1, http2))
+    .map(([body, encode]) =>
+      encode({ method: 'POST', path: EXCHANGE_PATH, headers, body }, receiver.port),
+    );
+}

@@ -1,0 +1,270 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createClient } from '@connectrpc/connect';
+import { createGrpcTransport } from '@connectrpc/connect-node';
+import fc from 'fast-check';
+import { startGossip } from '../../../src/apps/cli/command.fixture.ts';
+import { Gossip } from '../../../src/base/gen/gossip/gossip_pb.ts';
+import { BestService } from '../../../src/base/gen/gossip/v1/best_pb.ts';
+import { ClusterService } from '../../../src/base/gen/gossip/v1/cluster_pb.ts';
+import { EntryService } from '../../../src/base/gen/gossip/v1/entries_pb.ts';
+import { HostService } from '../../../src/base/gen/gossip/v1/host_pb.ts';
+import { NeighborService } from '../../../src/base/gen/gossip/v1/node_pb.ts';
+import { SimulationService } from '../../../src/base/gen/gossip/v1/simulation_pb.ts';
+import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
+import { ServerReflection } from '../../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { startProcesses } from '../../../src/hosts/executor/processes.ts';
+import { SECRET } from '../../../src/hosts/server/live.fixture.ts';
+import { createSeal, type NoteInit, type Opened } from '../../../src/node/sealed/seal.ts';
+import { NODE, startNode } from '../../../src/node/served-node.fixture.ts';
+import { listenOn } from '../../../src/server/listening.ts';
+import { beginRunning } from '../../../testing/running.ts';
+import { callsOf } from './calls.ts';
+import { exchanges, framesOf, messagesOf } from './frames.ts';
+import { oddRunnerOf } from './live.ts';
+import { notesOverHttp, notesOverTcp } from './notes.ts';
+
+/** Bytes, and their target port. */
+export interface Input {
+  readonly port: number;
+  readonly bytes: Uint8Array;
+}
+
+/** A server in a separate process, the inputs for it, and the actions of its owner. */
+export interface Target {
+  readonly pid: number;
+  readonly port: number;
+  readonly inputs: fc.Arbitrary<Input>;
+  /** Throws if the owner is served differently than without an attack. */
+  run(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+const COMMON = [Health, ServerReflection];
+const to = (port: number, inputs: fc.Arbitrary<Uint8Array>) =>
+  inputs.map((bytes) => ({ port, bytes }));
+/** Only this check may stop the server. */
+const without = (service: typeof HostService | typeof Gossip, name: string) => ({
+  ...service,
+  methods: service.methods.filter((method) => method.name !== name),
+});
+
+/** Starts a host whose owner runs a simulation. Attackers do not know its token. */
+async function strangersToHost(): Promise<Target> {
+  const { remotes, pids, token, kill } = await startProcesses(1);
+  const [{ client, peerAddress }] = remotes;
+  const port = portOf(client.address);
+  const game = await beginRunning(remotes[0], token);
+  return {
+    pid: pids[0],
+    port,
+    inputs: fc.oneof(
+      to(port, callsOf(port, [HostService, ...COMMON], {})),
+      to(portOf(peerAddress), framesOf('')),
+    ),
+    run: game.run,
+    stop: kill,
+  };
+}
+
+/** Starts a host whose token attackers know. */
+async function guestsOfHost(): Promise<Target> {
+  const { remotes, pids, token, kill } = await startProcesses(1);
+  const [{ client, peerAddress }] = remotes;
+  const port = portOf(client.address);
+  await (await beginRunning(remotes[0], token)).run();
+  return {
+    pid: pids[0],
+    port,
+    inputs: fc.oneof(
+      to(port, callsOf(port, [without(HostService, 'Stop')], { 'gossip-token': token })),
+      to(portOf(peerAddress), framesOf(token)),
+    ),
+    run: async () => void (await client.describe({})),
+    stop: kill,
+  };
+}
+
+/** Starts a host for live runs, with an odd runner. Attackers know the token of its peers. */
+async function peersOfLiveHost(): Promise<Target> {
+  const { remotes, pids, token, kill } = await startProcesses(1);
+  const [{ client, peerAddress }] = remotes;
+  const port = portOf(client.address);
+  const frames = fc.oneof(messagesOf(SECRET), messagesOf(''), framesOf(SECRET));
+  return {
+    pid: pids[0],
+    port,
+    inputs: to(portOf(peerAddress), frames),
+    run: oddRunnerOf({ port, peerAddress }, token),
+    stop: kill,
+  };
+}
+
+/** Starts a node with the published protocol. */
+async function publishedNode(): Promise<Target> {
+  const { child, listening, ended } = startNode(
+    NODE,
+    '--port',
+    '0',
+    '--peer-port',
+    '0',
+    '--host',
+    '127.0.0.1',
+  );
+  const { port, peerPort } = await listening;
+  const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
+  const runner = createClient(Gossip, transport);
+  return {
+    pid: child.pid!,
+    port,
+    inputs: fc.oneof(
+      to(port, callsOf(port, [without(Gossip, 'StopApplication'), ...COMMON], {})),
+      to(peerPort, exchanges),
+    ),
+    run: async () => void (await runner.currentValue({})),
+    async stop() {
+      child.kill('SIGKILL');
+      await ended;
+    },
+  };
+}
+
+const TOKEN = '0123456789abcdef';
+const PEER_TOKEN = 'fedcba9876543210';
+
+/**
+ * Starts a node with a period, whose owner writes entries and reads them as a peer. Attackers know both tokens.
+ *
+ * @param variable gives it a seed or a neighbor, which is a port of this process that closes each connection
+ */
+async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> {
+  const other = createServer((socket) => socket.destroy());
+  const address = `127.0.0.1:${await listenOn(other, { host: '127.0.0.1', port: 0 }, 'port')}`;
+  const variables = {
+    HOSTNAME: 'a',
+    [variable]: variable === 'JOIN' ? address : `x=${address}`,
+    GOSSIP_PERIOD: '20ms',
+    GOSSIP_TOKEN: TOKEN,
+    PEER_TOKEN,
+  };
+  const { child, listening, ended } = startNode(variables, '--port', '0', '--peer-port', '0');
+  const { port, peerPort } = await listening;
+  const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
+  const entries = createClient(EntryService, transport);
+  const headers = { 'gossip-token': TOKEN };
+  const seal = createSeal('owner', [PEER_TOKEN]);
+
+  async function ask(note: NoteInit): Promise<Opened | null> {
+    const request = seal.seal(note);
+    return seal.open(await createClient(NeighborService, transport).exchange(request), request);
+  }
+
+  const { origin } = (await ask({}))!.sender;
+  const receiver = { name: 'a', origin, port, peerPort, peerToken: PEER_TOKEN };
+  let count = 0;
+  return {
+    pid: child.pid!,
+    port,
+    inputs: fc.oneof(
+      to(peerPort, notesOverTcp(receiver)),
+      to(port, notesOverHttp(receiver)),
+      to(port, callsOf(port, [EntryService], headers)),
+      to(port, callsOf(port, [EntryService, NeighborService], {})),
+    ),
+    async run() {
+      const entry = { key: 'of the owner', value: `${++count}` };
+      await entries.put(entry, { headers });
+      assert.equal((await entries.get(entry, { headers })).value, entry.value);
+      const received: string[] = [];
+      for (let after = 0, end = 1; after < end; ) {
+        const reply = await ask({ repair: { origin, after, maxBytes: 2 ** 20 } });
+        assert.ok(reply, 'peers refuse the notes of the node');
+        const { writes, through, position } = reply.note;
+        received.push(...writes.filter(({ key }) => key === entry.key).map(({ value }) => value!));
+        [after, end] = [through, position];
+      }
+      assert.deepEqual(received, [entry.value]);
+    },
+    async stop() {
+      child.kill('SIGKILL');
+      await ended;
+      other.close();
+    },
+  };
+}
+
+const KARATE = 'examples/karate.yaml';
+
+const simulationOf = (seed: number) => `apiVersion: gossip.io/v1
+kind: Simulation
+metadata: {name: owner}
+spec: {graphSelector: {matchLabels: {series: examples}}, repetitions: 3, seed: ${seed}}
+`;
+
+/** Starts a page whose owner starts simulations. Attackers do not know its token. */
+async function strangersToPage(): Promise<Target> {
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-fuzz-'));
+  process.env.GOSSIP_TOKEN = TOKEN;
+  const { child, ended } = startGossip(
+    'serve',
+    '--port',
+    '0',
+    '--allow-start',
+    '--results',
+    folder,
+  );
+  const port = await new Promise<number>((resolve) => {
+    child.stdout!.on('data', (text) => resolve(Number(/:(\d+)\/\n/.exec(text)?.[1])));
+  });
+  const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
+  const page = createClient(SimulationService, transport);
+  const memory = join(folder, 'memory');
+  let seed = 0;
+  return {
+    pid: child.pid!,
+    port,
+    inputs: to(
+      port,
+      callsOf(port, [SimulationService, BestService, ClusterService, ...COMMON], {}),
+    ),
+    async run() {
+      const content = Buffer.from(simulationOf(++seed));
+      const options = { headers: { 'gossip-token': TOKEN } };
+      const { jobs } = await page.startSimulations(
+        { files: [{ name: 's.yaml', content }], examples: ['karate'] },
+        options,
+      );
+      for await (const _ of page.followSimulation({ id: jobs[0].id }, options));
+      const file = join(folder, 's.yaml');
+      writeFileSync(file, content);
+      const simulated = await startGossip('run', KARATE, file, '--results', memory).ended;
+      const [rows, expected] = [folder, memory].map((results) =>
+        readFileSync(join(results, jobs[0].folder, 'runs.csv'), 'utf8'),
+      );
+      if (rows !== expected) throw new Error(`the page plays other runs than ${simulated.stdout}`);
+    },
+    async stop() {
+      child.kill('SIGKILL');
+      await ended;
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+function portOf(address: string): number {
+  return Number(address.slice(address.lastIndexOf(':') + 1));
+}
+
+/** Starts each server, by name. */
+export const TARGETS: Readonly<Record<string, () => Promise<Target>>> = {
+  'strangers to a host': strangersToHost,
+  'guests of a host': guestsOfHost,
+  'peers of a live host': peersOfLiveHost,
+  'a published node': publishedNode,
+  'a member with entries': () => nodeWithEntries('JOIN'),
+  'a node of a graph with entries': () => nodeWithEntries('NEIGHBORS'),
+  'strangers to the page': strangersToPage,
+};
