@@ -114,7 +114,6 @@ export async function until(
   }
 }
 
-/** Returns the current state of a Simulation. */
 export function simulation(name: string): Simulation {
   return read<Simulation>('get', 'simulation', name);
 }

@@ -26,7 +26,6 @@ export interface ProcessWatcher {
   findTakeover(): Promise<GossipError | null>;
 }
 
-/** What a check has found out about a process. */
 interface ProcessState {
   /** How it ended, or null if it has not. */
   readonly ended: Message | null;

@@ -46,7 +46,6 @@ interface Deployment {
   setup: RunSetup | null;
   /** Run slots that are free for another repetition. */
   free: Run[];
-  /** Number of runs in progress. */
   inProgress: number;
   /**
    * The first error that any run on these processes threw, or null. Such an error also aborts all other runs on the

@@ -23,7 +23,6 @@ export interface StartedProcesses extends Processes {
   readonly token: string;
 }
 
-/** How to start processes. */
 interface StartOptions extends ChildOptions {
   /** Extra arguments for each process, such as directories with custom code. */
   readonly hostArguments?: readonly string[];

@@ -255,7 +255,6 @@ export function distributeNodes(
   );
 }
 
-/** Returns the number of nodes in these ranges. */
 function countNodes(ranges: readonly NodeRange[]): number {
   return ranges.reduce((sum, { first, end }) => sum + end - first, 0);
 }

@@ -1,6 +1,5 @@
 import type { Kind, KubernetesObject, Metadata } from './kinds.ts';
 
-/** The name and namespace of an object. */
 export interface ObjectKey {
   readonly name: string;
   /** Absent for cluster-scoped kinds. */
@@ -16,7 +15,6 @@ export interface ExactKey extends ObjectKey {
   readonly resourceVersion?: string;
 }
 
-/** Options of a single request. */
 export interface RequestOptions {
   /** Aborts the request and its retries, in which case the call throws the signal's reason. */
   readonly signal?: AbortSignal;

@@ -24,7 +24,6 @@ export interface ClusterFixture extends Cluster {
   refuse(kind: Kind, error: Error | null): void;
 }
 
-/** Creates an empty cluster. */
 export function clusterFixture(): ClusterFixture {
   const objects = new Map<string, Stored>();
   const changes: string[] = [];

@@ -7,10 +7,8 @@ import type { ClusterHosts } from './host-pods.ts';
 import type { ProgressTracker } from './progress.ts';
 import type { PodVariables } from './variables-page.ts';
 
-/** The dependencies and settings needed to execute an assignment. */
 export interface AssignmentDependencies {
   readonly readGraph: ReadGraph;
-  /** The storage for the assignment's results. */
   readonly storage: Storage;
   readonly strategies: Strategies;
   /** The zero-based index of this worker. Unused if the nodes run on hosts. */

@@ -57,7 +57,6 @@ export function createLookup(): (name: string) => Promise<string> {
   };
 }
 
-/** Reads the domain of the cluster in which this pod runs. */
 export async function readClusterDomain(): Promise<string> {
   return parseClusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
 }

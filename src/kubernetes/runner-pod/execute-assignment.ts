@@ -30,7 +30,6 @@ import { waitForHosts } from './hosts.ts';
 import { createLeases, type Leases } from './leases.ts';
 import { createFinishedRunCounter } from './progress.ts';
 
-/** The result of an assignment. */
 export interface AssignmentResult {
   /** The simulation's folder in the results storage. */
   readonly folder: string;

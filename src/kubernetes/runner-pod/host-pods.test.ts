@@ -23,7 +23,6 @@ function hostsOf({ port, lookup }: TestCluster, more: Partial<ClusterHosts> = {}
   return { names, port, token: 'secret', deadline: 120_000, lookup, onReady() {}, ...more };
 }
 
-/** Starts a host with this name. */
 async function hostFor(cluster: TestCluster, name: string, more = {}): Promise<string> {
   const address = await cluster.start(more);
   cluster.records.set(name, address);

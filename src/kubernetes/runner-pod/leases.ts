@@ -54,7 +54,6 @@ export interface LeaseOptions {
   readonly onFound: (part: Part) => void;
 }
 
-/** The leases of one worker. */
 export interface Leases {
   /**
    * Yields the ranges of runs that this worker should execute. A range may include runs that are already finished. Once
@@ -86,7 +85,6 @@ const LEASE_TIMEOUT_FRACTION = 1 / 8;
 const CHECK_INTERVAL_FRACTION = 1 / 20;
 const STORAGE_CONCURRENCY = 16;
 
-/** Creates the leases of a worker. */
 export function createLeases(options: LeaseOptions): Leases {
   const { plan, storage, worker, workers, signal, onFound } = options;
   const { folder } = plan;

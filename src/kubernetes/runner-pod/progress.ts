@@ -33,7 +33,6 @@ export interface RunnerProgress {
   readonly trouble?: StorageProblem | undefined;
 }
 
-/** Tracks a runner's progress. */
 export interface ProgressTracker {
   now(): RunnerProgress;
   /** Returns the time that the runner has spent in each phase, in seconds. */
@@ -115,7 +114,6 @@ const COUNTS = {
   hostsReady: ['gossip_runner_hosts_ready', 'Hosts that are ready.'],
 } as const;
 
-/** Returns the metrics that expose the progress of a runner or worker. */
 export function runnerMetrics(progress: ProgressTracker): Metric[] {
   return [
     ...Object.entries(COUNTS).map(

@@ -18,7 +18,6 @@ export interface ClusterNeeds {
   readonly runner: Pods | null;
   /** Number of nodes of the largest graph. */
   readonly nodes: number;
-  /** Number of nodes in each host pod. */
   readonly nodesPerHost: number;
   /** The maximum number of pods at any one time, excluding finished pods. */
   readonly pods: number;
@@ -50,7 +49,6 @@ export interface Pods {
 const PODS_PER_MACHINE = 110;
 const ENDPOINTS_PER_SLICE = 100;
 
-/** Estimates the needs of a simulation in a cluster. */
 export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec): ClusterNeeds {
   const { graphs } = sizes;
   const largest = findLargestSizes(graphs);

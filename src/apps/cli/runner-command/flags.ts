@@ -1,7 +1,6 @@
 import type { RunFlags } from '../flags/run-flags.ts';
 import type { TlsFlags } from '../flags/tls-flags.ts';
 
-/** The flags of `gossip runner`, as commander parses them. */
 export interface RunnerFlags extends RunFlags, TlsFlags {
   readonly assignment?: string;
   readonly hosts?: string[];

@@ -17,7 +17,6 @@ export function useCluster() {
   return { client, rights };
 }
 
-/** See `useCluster`. */
 export type Cluster = ReturnType<typeof useCluster>;
 
 interface ClusterProps {

@@ -23,7 +23,6 @@ const DRAW_COLUMNS = {
   ...WEIGHT_COLUMN,
 };
 
-/** Shows the state of a node. */
 export function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
   const state = report.nodes[node];
   const { name, value, participations, history } = state;

@@ -139,7 +139,6 @@ function listAffected(report: WatchedNodes): Affected | undefined {
   return countBytes(affected) === 0 ? undefined : affected;
 }
 
-/** Whether two states of nodes belong to the same run. */
 export function isSameRun(a: NodeState, b: NodeState): boolean {
   return a.execution === b.execution && a.repetition === b.repetition && a.runnerId === b.runnerId;
 }

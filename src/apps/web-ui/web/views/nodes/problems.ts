@@ -6,7 +6,6 @@ import { count } from '../../format.ts';
 import { shortName } from '../../graph/names.ts';
 import { listCutOff } from './cut-off.ts';
 
-/** What is wrong. */
 export interface Trouble {
   /** In plain words, the most important first. */
   readonly problems: readonly string[];

@@ -7,7 +7,6 @@ import type { Trouble } from './problems.ts';
 /** The visitor's calls that act on node services. `Trouble` is that of the latest call. */
 export interface Calls extends Trouble {
   readonly isPending: boolean;
-  /** Whether a call is taking long. */
   readonly isSlow: boolean;
   /** Makes a call. Returns null if it fails. `problems` are the errors of single nodes. */
   send<Response extends { readonly $typeName: string; readonly problems?: string[] }>(

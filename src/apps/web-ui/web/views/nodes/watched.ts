@@ -20,7 +20,6 @@ export interface HostsState {
   readonly problems: readonly string[];
 }
 
-/** Returns the state before the first message. */
 export function initialHostsState(): HostsState {
   return { picture: null, history: emptyHistory(), services: null, problems: [] };
 }

@@ -3,7 +3,6 @@ import { Radios } from '../field.tsx';
 const RUNNING = { title: 'Running cluster', schedule: '' };
 const COLD = { title: 'Cold start', schedule: 'ascending' };
 
-/** Chooses between a running cluster and a cold start. */
 export function ClusterState({
   isRunning,
   onChange,
