@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Cluster } from './client.ts';
+import type { KubeClient } from './client.ts';
 import { connectKubernetes } from './connection.ts';
 import { openCluster } from './open-client.ts';
 
@@ -41,7 +41,7 @@ export const cut: ApiReply = (response) => {
 /** Starts an API server that answers requests with `answer`, and calls the test with a client of it. */
 export async function withApiServer(
   answer: (asked: ApiCall) => ApiReply,
-  use: (cluster: Cluster, asked: readonly ApiCall[]) => Promise<void>,
+  use: (cluster: KubeClient, asked: readonly ApiCall[]) => Promise<void>,
 ): Promise<void> {
   const all: ApiCall[] = [];
   const server = createServer(async (request, response) => {

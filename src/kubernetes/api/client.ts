@@ -65,7 +65,7 @@ export interface RequestCount {
  * Retries use exponential backoff, or the delay that the server requests. All methods throw a KubernetesError on
  * failure, or the signal's reason if they are aborted.
  */
-export interface Cluster {
+export interface KubeClient {
   /** The address of the server, for messages. */
   readonly server: string;
   /** The default namespace, from the kubeconfig context or from this pod. */

@@ -9,7 +9,7 @@ import { test as suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { outcomeOf, PLUGIN_PROGRAMS, plugin, prepare, withPlugin } from './cases.fixture.ts';
-import type { Cluster } from './client.ts';
+import type { KubeClient } from './client.ts';
 import { connectKubernetes } from './connection.ts';
 import { execute } from './exec.ts';
 import { runPlugin } from './exec-plugin.ts';
@@ -31,7 +31,7 @@ const environmentOf = (script: string) =>
   prepare(mock, { user: withPlugin(), files: plugin(script) });
 const open = async (environment: Record<string, string>) =>
   openCluster(await connectKubernetes(environment), { fieldManager: 'test', patience: 0 });
-const list = (cluster: Cluster, options = {}) => cluster.list(CONFIG_MAP, 'default', options);
+const list = (cluster: KubeClient, options = {}) => cluster.list(CONFIG_MAP, 'default', options);
 
 function isRunning(pid: number): boolean {
   try {

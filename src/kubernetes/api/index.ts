@@ -1,5 +1,5 @@
 export { listMachines, listQuotas } from './capacity.ts';
-export type { Cluster, ExactKey, ObjectKey, RequestCount } from './client.ts';
+export type { ExactKey, KubeClient, ObjectKey, RequestCount } from './client.ts';
 export { type ApiConnection, connectKubernetes } from './connection.ts';
 export { execute } from './exec.ts';
 export {

@@ -11,7 +11,7 @@ import {
   status,
   withApiServer,
 } from './api-server.fixture.ts';
-import type { Cluster } from './client.ts';
+import type { KubeClient } from './client.ts';
 import { CONFIG_MAP, JOB, NAMESPACE } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 
@@ -23,7 +23,7 @@ const gone = status(410, 'Expired');
 /** Starts a server that gives these answers in order, and repeats the last one. */
 const answering = (
   answers: readonly ApiReply[],
-  use: (cluster: Cluster, asked: readonly ApiCall[]) => Promise<void>,
+  use: (cluster: KubeClient, asked: readonly ApiCall[]) => Promise<void>,
 ) => {
   let next = 0;
   return withApiServer(() => answers[Math.min(next++, answers.length - 1)], use);
@@ -281,7 +281,7 @@ test('errors explain the problem, the place and the fix', async () => {
 });
 
 test('names an unreachable server', async () => {
-  let left: Cluster | null = null;
+  let left: KubeClient | null = null;
   await answering([json({})], async (cluster) => {
     left = cluster;
   });

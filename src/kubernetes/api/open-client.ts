@@ -1,5 +1,5 @@
 import type {
-  Cluster,
+  KubeClient,
   Listed,
   ListOptions,
   ObjectKey,
@@ -27,7 +27,7 @@ const METADATA = {
 };
 
 /** Creates a client on top of a connection. Does not send any request yet. */
-export function openCluster(connection: ApiConnection, options: OpenOptions): Cluster {
+export function openCluster(connection: ApiConnection, options: OpenOptions): KubeClient {
   const { server, namespace } = connection;
   const { fieldManager, patience = DEFAULT_RETRY_TIMEOUT_MS } = options;
   const sender = createSender(connection, patience);

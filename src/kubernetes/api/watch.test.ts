@@ -12,7 +12,7 @@ import {
   status,
   withApiServer,
 } from './api-server.fixture.ts';
-import type { Cluster } from './client.ts';
+import type { KubeClient } from './client.ts';
 import { CONFIG_MAP, type ConfigMap } from './kinds.ts';
 import { type WatchAllOptions, type WatchTiming, watchAll } from './watch.ts';
 
@@ -80,7 +80,7 @@ async function watching(
 
 /** Watches until the use ends, however it ends. */
 async function whileWatching(
-  cluster: Cluster,
+  cluster: KubeClient,
   options: Partial<WatchAllOptions<ConfigMap>> & Pick<WatchAllOptions<ConfigMap>, 'onChange'>,
   use: (objects: ReadonlyMap<string, ConfigMap>) => unknown,
 ): Promise<void> {

@@ -1,7 +1,7 @@
 // A list-and-watch cache. The informer in @kubernetes/client-node is not used, because it stops at the first error and
 // never resyncs.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster, ListOptions } from './client.ts';
+import type { KubeClient, ListOptions } from './client.ts';
 import type { Kind, KubernetesObject } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 import { formatResourceName } from './request.ts';
@@ -62,7 +62,7 @@ export function getObjectKey({ metadata }: KubernetesObject): string {
  * Lists them again if a stream ends early, if the resource version has expired (410), or when a resync is due.
  */
 export function watchAll<T extends KubernetesObject>(
-  cluster: Cluster,
+  cluster: KubeClient,
   kind: Kind<T>,
   { namespaces, labels, onChange, notice = () => {}, signal, ...options }: WatchAllOptions<T>,
 ): WatchedObjects<T> {

@@ -1,8 +1,8 @@
 import type { WatchEvent } from '../api/client.ts';
 import {
-  type Cluster,
   type ExactKey,
   type Kind,
+  type KubeClient,
   KubernetesError,
   type KubernetesObject,
   type ObjectKey,
@@ -11,7 +11,7 @@ import {
 type Stored = KubernetesObject & { status?: unknown };
 
 /** For tests: an API server in memory, with a garbage collector for owned objects. It records all requests. */
-export interface ClusterFixture extends Cluster {
+export interface ClientFixture extends KubeClient {
   /** "create Secret x", "apply Job y", "delete Service z", "status Simulation s", in order. */
   readonly changes: readonly string[];
   put(kind: Kind, object: KubernetesObject): void;
@@ -24,7 +24,7 @@ export interface ClusterFixture extends Cluster {
   refuse(kind: Kind, error: Error | null): void;
 }
 
-export function clusterFixture(): ClusterFixture {
+export function clientFixture(): ClientFixture {
   const objects = new Map<string, Stored>();
   const changes: string[] = [];
   const refused = new Map<string, Error>();
@@ -103,7 +103,7 @@ export function clusterFixture(): ClusterFixture {
     if (error !== undefined) throw error;
   }
 
-  const fixture: Omit<ClusterFixture, keyof Cluster> & Record<string, unknown> = {
+  const fixture: Omit<ClientFixture, keyof KubeClient> & Record<string, unknown> = {
     server: 'http://test',
     namespace: 'n',
     requests: [],
@@ -228,5 +228,5 @@ export function clusterFixture(): ClusterFixture {
       watchers.delete(watcher);
     },
   };
-  return fixture as unknown as ClusterFixture;
+  return fixture as unknown as ClientFixture;
 }

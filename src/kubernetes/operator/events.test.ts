@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { timedTest } from '../../server/within.fixture.ts';
-import type { Cluster, Event, KubernetesObject } from '../api/index.ts';
+import type { Event, KubeClient, KubernetesObject } from '../api/index.ts';
 import { createRecorder, type EventRecorderOptions, type NewEvent } from './events.ts';
 
 const OBJECT: KubernetesObject = {
@@ -21,7 +21,7 @@ function recording(options: Partial<EventRecorderOptions> = {}, fails = () => fa
       written.push(structuredClone(event));
       return event;
     },
-  } as unknown as Cluster;
+  } as unknown as KubeClient;
   const recorder = createRecorder({
     cluster,
     component: 'gossip-operator',

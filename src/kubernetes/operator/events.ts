@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cluster, EVENT, type Event, type KubernetesObject } from '../api/index.ts';
+import { EVENT, type Event, type KubeClient, type KubernetesObject } from '../api/index.ts';
 
 /** An Event to record about an object. */
 export interface NewEvent {
@@ -24,7 +24,7 @@ export interface EventRecorder {
 }
 
 export interface EventRecorderOptions {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   /**
    * `component` names the program, such as gossip-operator. `instance` names the process, for example by its pod name.
    */

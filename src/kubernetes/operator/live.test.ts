@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseAssignment } from '../../simulator/manifests/index.ts';
 import { GRAPH } from '../api/kinds.ts';
-import { clusterFixture } from './client.fixture.ts';
+import { clientFixture } from './client.fixture.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';
 import { readStateReason } from './decide/next-status.ts';
 import { lookUp } from './look-up.ts';
@@ -36,7 +36,7 @@ function requestedOf({ requested }: ParsedSimulation) {
 }
 
 async function judge(one: ParsedSimulation) {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const graph = { metadata: { name: 'g', namespace: 'n' }, spec: { adjacencyList: ['0 1', '1'] } };
   cluster.put(GRAPH, graph as object);
   const context = { cluster, settings: SETTINGS, signal: new AbortController().signal };

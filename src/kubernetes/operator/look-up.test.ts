@@ -3,14 +3,14 @@ import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../simulator/model/settings.ts';
 import { CLUSTER_NODE } from '../api/index.ts';
 import { GRAPH } from '../api/kinds.ts';
-import { clusterFixture } from './client.fixture.ts';
+import { clientFixture } from './client.fixture.ts';
 import { simulation } from './decide/decide.fixture.ts';
 import { lookUp } from './look-up.ts';
 import type { Observation } from './observation.ts';
 
 /** Returns whether a Simulation with 4 hosts is accepted on a machine with room for `pods` pods. */
 async function accepted(pods: number, autoscaled?: boolean) {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const metadata = { name: 'g', namespace: 'n', labels: { series: 's' } };
   cluster.put(GRAPH, { metadata, spec: { adjacencyList: ['0 1', '1 2', '2 3', '3'] } } as object);
   const allocatable = { pods: `${pods}`, cpu: '2', memory: '8Gi' };

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { withCollector } from '../../server/telemetry/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
 import { GRAPH, SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from './client.fixture.ts';
+import { type ClientFixture, clientFixture } from './client.fixture.ts';
 import { createObjectNames } from './names.ts';
 import { runOperator } from './operator.ts';
 import { parseRawSimulation } from './simulation.ts';
@@ -12,8 +12,8 @@ import { parseRawSimulation } from './simulation.ts';
 /** Environment variables that runners get in addition to their assignment. */
 const ENVIRONMENT = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://collector:4318' };
 
-function withSimulation(uid = 'u'): ClusterFixture {
-  const cluster = clusterFixture();
+function withSimulation(uid = 'u'): ClientFixture {
+  const cluster = clientFixture();
   cluster.put(GRAPH, {
     metadata: { name: 'g', namespace: 'n' },
     spec: { adjacencyList: ['0 1', '1'] },
@@ -30,7 +30,7 @@ function withSimulation(uid = 'u'): ClusterFixture {
   return cluster;
 }
 
-function installed(cluster: ClusterFixture, creationTimestamp: string): void {
+function installed(cluster: ClientFixture, creationTimestamp: string): void {
   cluster.put(DEPLOYMENT, {
     metadata: { name: 'gossip-operator', namespace: 'home', creationTimestamp },
     spec: {
@@ -47,7 +47,7 @@ function installed(cluster: ClusterFixture, creationTimestamp: string): void {
   } as object);
 }
 
-function operate(cluster: ClusterFixture, signal: AbortSignal, image?: string): Promise<void> {
+function operate(cluster: ClientFixture, signal: AbortSignal, image?: string): Promise<void> {
   return runOperator({
     cluster,
     installation: { namespace: 'home', deployment: 'gossip-operator', image },

@@ -1,6 +1,6 @@
 import type { Message } from '../../base/errors/index.ts';
 import { openTracing } from '../../server/telemetry/tracing.ts';
-import type { Cluster } from '../api/index.ts';
+import type { KubeClient } from '../api/index.ts';
 import { createRecorder } from './events.ts';
 import { campaign } from './lead/election.ts';
 import { type Leader, lead } from './lead/lead.ts';
@@ -15,7 +15,7 @@ import {
 } from './settings.ts';
 
 export interface OperatorOptions {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   /** The operator's own namespace and Deployment. */
   readonly installation: Installation;
   /** The namespaces whose Simulations the operator runs. */

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type RawSimulation, SIMULATION } from '../api/kinds.ts';
-import { clusterFixture } from './client.fixture.ts';
+import { clientFixture } from './client.fixture.ts';
 import { acceptance, simulation, started } from './decide/decide.fixture.ts';
 import { createBlueprint } from './objects/create.ts';
 import type { Observation } from './observation.ts';
@@ -19,7 +19,7 @@ const SETTINGS = {
 
 /** The observation of a Simulation that may start now. */
 function ready() {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const { uid, name, namespace } = simulation('a');
   const spec = { graphSelector: { matchLabels: { series: 's' } } };
   cluster.put(SIMULATION, { metadata: { name, namespace, uid }, spec } as object);

@@ -1,6 +1,6 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
-import { type Cluster, DEPLOYMENT, type Json } from '../api/index.ts';
+import { DEPLOYMENT, type Json, type KubeClient } from '../api/index.ts';
 
 /** The settings of an operator. */
 export interface OperatorSettings {
@@ -30,7 +30,7 @@ export interface OperatorSettings {
 
 /** The cluster and the settings that an operator works with. */
 export interface OperatorContext {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   readonly settings: OperatorSettings;
   /** Aborts in-flight requests. */
   readonly signal: AbortSignal;
@@ -55,7 +55,7 @@ export interface Installation {
  * @throws GossipError `input` if there is no Deployment and no image is given
  */
 export async function readInstallation(
-  cluster: Cluster,
+  cluster: KubeClient,
   { namespace, deployment: name, image }: Installation,
 ): Promise<Pick<OperatorSettings, InstalledSetting>> {
   const deployment = await cluster.get(DEPLOYMENT, { namespace, name });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GRAPH, JOB, SIMULATION } from '../api/index.ts';
-import { clusterFixture } from './client.fixture.ts';
+import { clientFixture } from './client.fixture.ts';
 import { reconcile } from './reconcile.ts';
 import { parseRawSimulation } from './simulation.ts';
 
@@ -22,7 +22,7 @@ function readStored(file: string) {
 
 /** Lets this operator take over stored objects. Returns the kind in the status, and the command of the nodes' pods. */
 async function takeOver({ graph, simulation, jobs }) {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   cluster.put(GRAPH, graph);
   cluster.put(SIMULATION, simulation);
   for (const job of jobs) cluster.put(JOB, job);

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { DEPLOYMENT, JOB, KubernetesError, type Pod } from '../api/index.ts';
-import { clusterFixture } from '../operator/client.fixture.ts';
+import { clientFixture } from '../operator/client.fixture.ts';
 import { LABELS, MANAGER } from '../operator/names.ts';
 import { describePodProblem, fetchPod, resolvePodTemplate } from './fetch.ts';
 
@@ -35,7 +35,7 @@ const job = (name: string, uid: string, spec: object) => ({
 });
 
 test('copies the template from a Job of the simulation, or else from the operator', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const template = () => resolvePodTemplate([SIMULATION], cluster, 'n', signal);
   cluster.put(DEPLOYMENT, operator('elsewhere'));
   assert.is((await template()).image, 'operators:1');
@@ -72,7 +72,7 @@ async function withoutJobs(
 }
 
 function withOperator(args: string[]) {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const own = { name: 'operator', image: 'operators:1', args, envFrom: [{ prefix: 'OTEL_' }] };
   const spec = {
     priorityClassName: 'gossip-operator',
@@ -106,7 +106,7 @@ test("without Jobs, runs where the Simulation's pods ran, not where the operator
 });
 
 test("without Jobs, needs no rights in the operator's namespace", async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const answer = { status: 403, reason: 'Forbidden', retryAfter: null };
   const list: typeof cluster.list = async (kind, namespace, options) => {
     if (namespace === null) throw new KubernetesError('input', 'forbidden', answer);

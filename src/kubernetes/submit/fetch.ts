@@ -10,11 +10,11 @@ import type { DeploymentSpec } from '../../simulator/requests/index.ts';
 import type { Storage } from '../../storage/index.ts';
 import {
   type ApiConnection,
-  type Cluster,
   DEPLOYMENT,
   execute,
   JOB,
   type Json,
+  type KubeClient,
   KubernetesError,
   POD,
   type Pod,
@@ -37,7 +37,7 @@ export interface StoredInCluster {
 
 export interface FetchOptions {
   readonly connection: ApiConnection;
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   readonly namespace: string;
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;
@@ -143,7 +143,7 @@ type Template = Pick<
  */
 export async function resolvePodTemplate(
   simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   signal: AbortSignal,
 ): Promise<Template> {
@@ -169,7 +169,7 @@ export async function resolvePodTemplate(
 
 /** Returns the image that the operator currently gives its runners, or undefined if the user can see no operator. */
 async function findOperator(
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   signal: AbortSignal,
 ): Promise<Template | undefined> {

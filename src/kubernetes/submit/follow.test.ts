@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
 import { SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../operator/client.fixture.ts';
+import { type ClientFixture, clientFixture } from '../operator/client.fixture.ts';
 import type { SimulationStatus } from '../operator/status.ts';
 import {
   describeChange,
@@ -27,7 +27,7 @@ const RUNNING = [
 ] as const satisfies SimulationStatus['conditions'];
 
 interface Followed {
-  readonly cluster: ClusterFixture;
+  readonly cluster: ClientFixture;
   readonly begun: readonly Submitted[];
   readonly ended: EndedSimulation[];
   readonly said: string[];
@@ -44,7 +44,7 @@ async function following(
   silence?: { warning: number; longest: number },
 ): Promise<void> {
   await inFolder({ 'path.txt': '0 1\n1 2\n' }, async (folder) => {
-    const cluster = clusterFixture();
+    const cluster = clientFixture();
     const controller = new AbortController();
     const { signal } = controller;
     const flags = { jobs: 1, format: 'table', repetitions: 2 } as const;

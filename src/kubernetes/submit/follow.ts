@@ -3,7 +3,7 @@ import { type ErrorCode, GossipError } from '../../base/errors/index.ts';
 import { locateProgramFile } from '../../base/runtime/index.ts';
 import { countRuns } from '../../simulator/index.ts';
 import { podNoun } from '../../simulator/requests/deployment.ts';
-import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
+import { type KubeClient, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
 import { parseRawSimulation, type SimulationStatus } from '../operator/index.ts';
 import { isFinal, NEXT_GRAPH, withAcceptedKind } from '../operator/status.ts';
 import { deleteCommand } from './kubectl.ts';
@@ -36,7 +36,7 @@ export interface EndedSimulation extends Submitted, SimulationEnd {
  */
 export async function follow(
   simulations: readonly Submitted[],
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   {
     progress,
@@ -133,7 +133,7 @@ export async function follow(
   }
 }
 
-function noOperatorError(name: string, cluster: Cluster, namespace: string): Error {
+function noOperatorError(name: string, cluster: KubeClient, namespace: string): Error {
   return new GossipError(
     'failed',
     `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to keep waiting for the Simulation, or delete it by running ${deleteCommand(cluster, namespace, 'simulation', name)}`,

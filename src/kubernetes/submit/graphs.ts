@@ -3,7 +3,7 @@ import { sourceHash } from '../../graph/content-hash.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
-import { type Cluster, GRAPH, type RawGraph } from '../api/index.ts';
+import { GRAPH, type KubeClient, type RawGraph } from '../api/index.ts';
 import { readGraphs } from '../operator/index.ts';
 import { asInFile } from '../operator/simulation.ts';
 import { deleteCommand } from './kubectl.ts';
@@ -11,7 +11,7 @@ import { toClusterGraph } from './resources.ts';
 
 /** Where to create graphs. */
 interface Destination {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   readonly namespace: string;
   readonly signal: AbortSignal;
 }

@@ -1,6 +1,6 @@
 import { shellWord } from '../../base/text/index.ts';
 import { listAccessCommands } from '../../runner/access.ts';
-import type { Cluster } from '../api/index.ts';
+import type { KubeClient } from '../api/index.ts';
 import { createObjectNames, JOB_INDEX, JOB_NAME, nodeServicePorts } from '../operator/names.ts';
 
 /**
@@ -8,7 +8,7 @@ import { createObjectNames, JOB_INDEX, JOB_NAME, nodeServicePorts } from '../ope
  * includes `--context`. Without that flag, the command could delete objects in a different cluster.
  */
 export function deleteCommand(
-  { context }: Pick<Cluster, 'context'>,
+  { context }: Pick<KubeClient, 'context'>,
   namespace: string,
   kind: 'simulation' | 'graph',
   ...names: string[]

@@ -15,7 +15,7 @@ import { floodModule } from '../../simulator/programs/programs.fixture.ts';
 import { simulationResource, splitResourceSpec } from '../../simulator/requests/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../operator/client.fixture.ts';
+import { type ClientFixture, clientFixture } from '../operator/client.fixture.ts';
 import { readAssignedGraphs } from '../runner-pod/graphs.ts';
 import { type Submitted, submit } from './submit.ts';
 
@@ -61,7 +61,7 @@ const FLAGS: RunFlags = { jobs: 1, format: 'table' };
 
 /** Creates the simulations of files and flags in a cluster, and returns the notices. */
 async function bring(
-  cluster: ClusterFixture,
+  cluster: ClientFixture,
   folder: string,
   files: readonly string[],
   flags: Partial<RunFlags> = {},
@@ -84,17 +84,17 @@ async function bring(
   return { all, begun, said };
 }
 
-const inCluster = (use: (cluster: ClusterFixture, folder: string) => Promise<void>) => () =>
-  inFolder(FILES, (folder) => use(clusterFixture(), folder));
+const inCluster = (use: (cluster: ClientFixture, folder: string) => Promise<void>) => () =>
+  inFolder(FILES, (folder) => use(clientFixture(), folder));
 
 /** Returns a field of a Simulation's spec. */
-function field(cluster: ClusterFixture, name: string, field: string): unknown {
+function field(cluster: ClientFixture, name: string, field: string): unknown {
   const { spec = {} } = cluster.find(SIMULATION, name);
   return (spec as Record<string, unknown>)[field];
 }
 
 /** Plans a simulation again, from the resources in a cluster. */
-function planInCluster(cluster: ClusterFixture, { name, graphs, seed }) {
+function planInCluster(cluster: ClientFixture, { name, graphs, seed }) {
   const resource = cluster.find(GRAPH, graphs[0].source.name);
   const graph = parseGraphResource(resource, 'Graph', () => undefined);
   const { spec } = splitResourceSpec(simulationResource.parse(cluster.find(SIMULATION, name)).spec);
@@ -168,7 +168,7 @@ test(
       if (name === 'clubs') assert.is(sourceHash(read), all[0].plan.graphs[0].sha256);
     }
     assert.match(
-      await refused(bring(clusterFixture(), folder, ['clubs.json', 'two.yaml'])),
+      await refused(bring(clientFixture(), folder, ['clubs.json', 'two.yaml'])),
       /clubs\.json: the Simulations use the graph clubs with different communities/,
     );
   }),
@@ -190,7 +190,7 @@ test(
       const read = await readAssignedGraphs(assignment, async () => resource, null);
       assert.is((await planOn(simulation, read, openStrategies(), plan.seed)).id, plan.id);
     }
-    const without = clusterFixture();
+    const without = clientFixture();
     await bring(without, folder, ['calls.csv']);
     assert.match(
       await refused(bring(without, folder, ['calls.csv'], weighted)),
@@ -339,7 +339,7 @@ test(
 test('refuses a strategy with an import that its ConfigMap would lack', () => {
   const code = `import '../k.js';\n${FILES['strategies/mine.ts']}`;
   return inFolder({ ...FILES, 'strategies/mine.ts': code, 'k.js': '' }, async (folder) => {
-    const cluster = clusterFixture();
+    const cluster = clientFixture();
     const flags = { strategies: join(folder, 'strategies'), algorithm: ['mine'] };
     assert.match(await refused(bring(cluster, folder, ['ring.txt'], flags)), 'imports ../k.js');
     assert.throws(() => cluster.find(SIMULATION, 'ring-mine'));

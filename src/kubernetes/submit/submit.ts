@@ -11,8 +11,8 @@ import {
   splitResourceSpec,
 } from '../../simulator/requests/index.ts';
 import {
-  type Cluster,
   CONFIG_MAP,
+  type KubeClient,
   KubernetesError,
   type RawGraph,
   type RawSimulation,
@@ -38,7 +38,7 @@ import { prepareSubmission, type SubmissionOptions } from './submission.ts';
 
 /** Where and how to create simulations. */
 export interface SubmitOptions extends SubmissionOptions {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   readonly namespace: string;
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;

@@ -9,7 +9,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import { GRAPH } from '../../kubernetes/api/kinds.ts';
 import { accept } from '../../kubernetes/operator/accept/accept.ts';
 import { readGraphs } from '../../kubernetes/operator/accept/read-graphs.ts';
-import { clusterFixture } from '../../kubernetes/operator/client.fixture.ts';
+import { clientFixture } from '../../kubernetes/operator/client.fixture.ts';
 import { parseRawSimulation } from '../../kubernetes/operator/simulation.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { parseResources } from '../requests/resources.ts';
@@ -83,7 +83,7 @@ async function onPage(resource: SimulationResource): Promise<Outcome> {
 }
 
 async function inCluster(resource: SimulationResource): Promise<Outcome> {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   for (const one of GRAPHS) cluster.put(GRAPH, one);
   const { requested, name } = parseRawSimulation(resource);
   if (typeof requested === 'string') return outcomeOf(requested);

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { GossipError, inputError, withoutRepeats } from '../../../base/errors/index.ts';
 import {
-  type Cluster,
   connectKubernetes,
+  type KubeClient,
   KubernetesError,
   openCluster,
   POD,
@@ -101,7 +101,7 @@ const PAGE_SIZE = 200;
  * replaced. Sorts by graph, Job index and creation time.
  */
 async function findPods(
-  cluster: Cluster,
+  cluster: KubeClient,
   simulation: ParsedSimulation,
   hosts: boolean,
 ): Promise<LoggedPod[]> {
@@ -162,7 +162,7 @@ const FATAL_STATUSES = [0, 401, 403];
 const TIMESTAMPED_LINE = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
 
 /** Creates a reader that writes to the given printer, and stops when the output is closed. */
-function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader {
+function createLogReader(cluster: KubeClient, { print, gone }: Printer): LogReader {
   /**
    * The timestamp of each pod's last printed line, used to skip duplicates. A log request can specify its start time
    * only to the second, so it may return lines that were already printed.

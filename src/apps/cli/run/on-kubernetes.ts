@@ -2,8 +2,8 @@ import { findSimulations, readRows } from '../../../analysis/results/index.ts';
 import { distinctMessages, GossipError, type Message, render } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import {
-  type Cluster,
   connectKubernetes,
+  type KubeClient,
   openCluster,
   SIMULATION,
 } from '../../../kubernetes/api/index.ts';
@@ -222,7 +222,7 @@ async function readFinished(
 async function handleInterruption(
   submitted: readonly Submitted[],
   ended: readonly EndedSimulation[],
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   isCtrlC: boolean,
 ): Promise<void> {

@@ -1,11 +1,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GRAPH } from '../../api/kinds.ts';
-import { clusterFixture } from '../client.fixture.ts';
+import { clientFixture } from '../client.fixture.ts';
 import { readGraphs } from './read-graphs.ts';
 
 function cluster(graphs: Readonly<Record<string, { labels?: object; spec?: object }>>) {
-  const all = clusterFixture();
+  const all = clientFixture();
   for (const [name, { labels = {}, spec = { adjacencyList: ['0 1', '1'] } }] of Object.entries(
     graphs,
   ))

@@ -5,7 +5,7 @@ import {
   unlistedGraph,
 } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { type Cluster, GRAPH } from '../../api/index.ts';
+import { GRAPH, type KubeClient } from '../../api/index.ts';
 import { asInFile } from '../simulation.ts';
 
 /**
@@ -35,7 +35,7 @@ export interface SelectedGraphs {
  * @throws GossipError `input` if there are too many Graphs, or a Graph is invalid
  */
 export async function readGraphs(
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   matchLabels: Readonly<Record<string, string>>,
   signal?: AbortSignal,
@@ -70,7 +70,7 @@ export async function readGraphs(
 }
 
 async function selectedNames(
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   matchLabels: Readonly<Record<string, string>>,
   signal?: AbortSignal,

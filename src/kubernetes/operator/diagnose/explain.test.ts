@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
+import type { Event, Job, KubeClient, Pod } from '../../api/index.ts';
 import { explain as explainStates, podState, readTerminationMessage } from './explain.ts';
 
 const explain = (job: Job, pods: Pod[], events: Event[]) =>
@@ -150,7 +150,7 @@ test('for a Job that did not fail, returns the results of a worker, not the erro
     };
   });
   const mapList = async (_kind, _namespace, transform) => ({ items: items.map(transform) });
-  const cluster = { mapList } as unknown as Cluster;
+  const cluster = { mapList } as unknown as KubeClient;
   const job = (type: string): Job => ({
     metadata: { name: 'j', namespace: 'n', uid: 'u' },
     status: { conditions: [{ type, status: 'True' }] },

@@ -1,4 +1,4 @@
-import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
+import type { Event, Job, KubeClient, Pod } from '../../api/index.ts';
 import { isFailed } from '../jobs.ts';
 import { TERMINATED } from '../objects/pod.ts';
 import { parseTerminationMessage, type TerminationMessage } from '../runner-messages.ts';
@@ -10,7 +10,7 @@ const MAX_PROBLEM_LENGTH = 300;
 
 /** Looks up why pods of a Job are not ready or have failed. See `explain`. */
 export async function explainJob(
-  cluster: Cluster,
+  cluster: KubeClient,
   job: Job,
   signal?: AbortSignal,
 ): Promise<string> {
@@ -160,7 +160,7 @@ function joinReason(reason: string, message = ''): string {
  * error take precedence. Otherwise, messages that report a result take precedence. Returns null if there is no message.
  */
 export async function readTerminationMessage(
-  cluster: Cluster,
+  cluster: KubeClient,
   job: Job,
   signal?: AbortSignal,
 ): Promise<TerminationMessage | null> {

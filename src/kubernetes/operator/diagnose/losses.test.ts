@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, type Job, POD } from '../../api/index.ts';
-import { clusterFixture } from '../client.fixture.ts';
+import { clientFixture } from '../client.fixture.ts';
 import { LABELS } from '../names.ts';
 import { createPodLosses } from './losses.ts';
 
@@ -18,7 +18,7 @@ interface Changed {
 
 /** Creates a Job with three workers, and returns the message for each new status. */
 function running() {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const losses = createPodLosses(cluster);
   const labels = { [LABELS.component]: 'worker' };
   cluster.put(JOB, {
@@ -136,7 +136,7 @@ test('counts the last failure of a Job, and leaves the Event to its Simulation',
 });
 
 test('counts each new failure once, by component', async () => {
-  const { failures, check } = createPodLosses(clusterFixture());
+  const { failures, check } = createPodLosses(clientFixture());
   const job = (component: string, failed?: number) => {
     const template = { metadata: { labels: { [LABELS.component]: component } } };
     return { spec: { template }, status: { failed } } as unknown as Job;

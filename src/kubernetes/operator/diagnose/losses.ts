@@ -1,4 +1,4 @@
-import type { Cluster, Job } from '../../api/index.ts';
+import type { Job, KubeClient } from '../../api/index.ts';
 import type { NewEvent } from '../events.ts';
 import { isFailing, isReleased } from '../jobs.ts';
 import { LABELS } from '../names.ts';
@@ -17,7 +17,7 @@ export interface PodLosses {
 }
 
 /** Creates a detector of lost pods. Pods that failed before the first check of their Job do not count. */
-export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLosses {
+export function createPodLosses(cluster: KubeClient, signal?: AbortSignal): PodLosses {
   const failures: Record<string, number> = { host: 0, runner: 0, worker: 0 };
   const known = new Map<string, { readonly failed: number; readonly present: number }>();
   return {

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { EVENT, type Event, JOB, type Job, POD, type Pod } from '../../api/index.ts';
-import { clusterFixture } from '../client.fixture.ts';
+import { clientFixture } from '../client.fixture.ts';
 import { explainJob } from './explain.ts';
 import {
   findContainerObstacle,
@@ -116,7 +116,7 @@ const NAME = 'batch.kubernetes.io/job-name';
 
 /** Returns a Job whose pod waits, or has waited, for a ConfigMap. */
 function mounting(conditions: readonly object[], ready = 0) {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   cluster.put(JOB, { metadata: { name: 'j', namespace: 'n' }, status: { ready } } as object);
   const job: Job = cluster.find(JOB, 'j');
   const metadata = { name: 'p', namespace: 'n', labels: { [NAME]: 'j' } };
@@ -144,7 +144,7 @@ test('does not check a Job with a ready pod', async () => {
 });
 
 test('ignores Events from before a Job was resumed', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const time = (seconds: number) => new Date(Date.parse(TIME) + seconds * 1000).toISOString();
   cluster.put(EVENT, {
     metadata: { name: 'e', namespace: 'n' },

@@ -1,4 +1,4 @@
-import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
+import type { Event, Job, KubeClient, Pod } from '../../api/index.ts';
 import { readyPodCount } from '../jobs.ts';
 import { isStartingNormally } from './explain.ts';
 import { eventsAbout, firstSeen, listCreateFailures, mapJobPods, parseTimestamp } from './read.ts';
@@ -96,7 +96,7 @@ const PODS_CHECKED = 3;
 
 /** Returns the oldest obstacle that prevents pods of the given Jobs from starting, or null if there is none. */
 export async function findObstacle(
-  cluster: Cluster,
+  cluster: KubeClient,
   jobs: readonly (Job | undefined)[],
   signal?: AbortSignal,
 ): Promise<Obstacle | null> {

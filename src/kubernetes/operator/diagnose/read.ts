@@ -1,4 +1,4 @@
-import { type Cluster, EVENT, type Event, type Job, POD, type Pod } from '../../api/index.ts';
+import { EVENT, type Event, type Job, type KubeClient, POD, type Pod } from '../../api/index.ts';
 import { wasSuspended } from '../jobs.ts';
 import { JOB_INDEX, JOB_NAME } from '../names.ts';
 
@@ -27,7 +27,7 @@ export function slotOf({ metadata }: Pod): string {
  * depends on the selected pods that exist, not on the size of the Job.
  */
 export async function mapJobPods<T>(
-  cluster: Cluster,
+  cluster: KubeClient,
   job: Job,
   transform: (pod: Pod) => T,
   { first, fields, signal }: JobPodsOptions = {},
@@ -59,7 +59,7 @@ export function lastSeen({ lastTimestamp, eventTime }: Event): number {
  * are ignored.
  */
 export async function listCreateFailures(
-  cluster: Cluster,
+  cluster: KubeClient,
   job: Job,
   signal?: AbortSignal,
 ): Promise<Event[]> {
@@ -70,7 +70,7 @@ export async function listCreateFailures(
 
 /** Returns the Events about an object that have the given reason. */
 export async function eventsAbout(
-  cluster: Cluster,
+  cluster: KubeClient,
   { metadata = {} }: Job | Pod,
   reason: string,
   signal?: AbortSignal,

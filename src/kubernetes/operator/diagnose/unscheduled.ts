@@ -1,4 +1,4 @@
-import { type Cluster, EVENT, type Job, POD, type Pod } from '../../api/index.ts';
+import { EVENT, type Job, type KubeClient, POD, type Pod } from '../../api/index.ts';
 import { startTimeOf } from '../jobs.ts';
 import { LABELS, MANAGER } from '../names.ts';
 import { mapJobPods, parseTimestamp } from './read.ts';
@@ -19,7 +19,7 @@ const SCALE_UP_REASONS = ['TriggeredScaleUp', 'Nominated'];
 
 /** Checks whether a Job has unschedulable pods, and whether an autoscaler is adding a machine for them. */
 export async function checkUnscheduled(
-  cluster: Cluster,
+  cluster: KubeClient,
   job: Job,
   signal?: AbortSignal,
 ): Promise<Unscheduled> {
@@ -43,7 +43,7 @@ export async function checkUnscheduled(
 
 /** Whether pods of an earlier Simulation are terminating and still occupy their machines. */
 async function hasTerminatingPods(
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   signal?: AbortSignal,
 ): Promise<boolean> {

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { withClock } from '../../../base/runtime/clocks.fixture.ts';
 import { seededDraw } from '../../../base/statistics/seeded-draw.fixture.ts';
 import { timedTest, within } from '../../../server/within.fixture.ts';
-import type { Cluster, Lease } from '../../api/index.ts';
+import type { KubeClient, Lease } from '../../api/index.ts';
 import { type CampaignTiming, campaign, heldLease, nextStep, releasedLease } from './election.ts';
 
 const DATE = new Date('2026-01-02T03:04:05.678Z');
@@ -70,12 +70,12 @@ function leaseServer(fails: () => 'before' | 'after' | null = () => null) {
           ? write(object)
           : null,
       ),
-  } as unknown as Cluster;
+  } as unknown as KubeClient;
   return { cluster, lease: () => lease };
 }
 
 /** Creates candidates, and records which of them lead. */
-function election(server: { readonly cluster: Cluster }, timing: Partial<CampaignTiming> = {}) {
+function election(server: { readonly cluster: KubeClient }, timing: Partial<CampaignTiming> = {}) {
   const leaders: string[] = [];
   const terms: string[] = [];
   const candidate = (identity: string, cluster = server.cluster) => {

@@ -1,6 +1,6 @@
 // Leader election is implemented here because @kubernetes/client-node does not provide it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cluster, LEASE, type Lease } from '../../api/index.ts';
+import { type KubeClient, LEASE, type Lease } from '../../api/index.ts';
 
 /** Timing of a leader election, in milliseconds. */
 export interface CampaignTiming {
@@ -18,7 +18,7 @@ export interface CampaignTiming {
 }
 
 export interface CampaignOptions {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   /** Namespace and name of the Lease. */
   readonly namespace: string;
   readonly name: string;

@@ -3,14 +3,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, KubernetesError, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { GRAPH, SIMULATION } from '../../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../client.fixture.ts';
+import { type ClientFixture, clientFixture } from '../client.fixture.ts';
 import { createObjectNames, LABELS, REQUESTED_ANNOTATION } from '../names.ts';
 import { parseRawSimulation } from '../simulation.ts';
 import { lead } from './lead.ts';
 
 const COMPLETE = { conditions: [{ type: 'Complete', status: 'True' }] };
 
-function graph(cluster: ClusterFixture, name: string, adjacencyList = ['0 1', '1 2', '2']): void {
+function graph(cluster: ClientFixture, name: string, adjacencyList = ['0 1', '1 2', '2']): void {
   cluster.put(GRAPH, {
     metadata: { name, namespace: 'n', labels: { series: 's' } },
     spec: { adjacencyList },
@@ -18,7 +18,7 @@ function graph(cluster: ClusterFixture, name: string, adjacencyList = ['0 1', '1
 }
 
 function simulation(
-  cluster: ClusterFixture,
+  cluster: ClientFixture,
   name: string,
   spec: object = {},
   labels: Readonly<Record<string, string>> = {},
@@ -30,7 +30,7 @@ function simulation(
 }
 
 const names = (name: string, index = 0) => createObjectNames({ name, uid: `uid-${name}` }, index);
-const statusOf = (cluster: ClusterFixture, name: string) =>
+const statusOf = (cluster: ClientFixture, name: string) =>
   parseRawSimulation(cluster.find(SIMULATION, name)).status;
 
 /** Waits until a condition holds. Fails the test if it never does. */
@@ -44,7 +44,7 @@ async function until(what: string, holds: () => boolean): Promise<void> {
 
 /** Runs a leader until the test has ended. */
 async function leading(
-  cluster: ClusterFixture,
+  cluster: ClientFixture,
   use: (reported: string[]) => Promise<void>,
 ): Promise<void> {
   const controller = new AbortController();
@@ -79,16 +79,16 @@ async function leading(
   }
 }
 
-const state = (cluster: ClusterFixture, name: string, wanted: string) =>
+const state = (cluster: ClientFixture, name: string, wanted: string) =>
   until(`${name} is ${wanted}`, () => statusOf(cluster, name).state === wanted);
 
-function ready(cluster: ClusterFixture, name: string, index = 0): void {
+function ready(cluster: ClientFixture, name: string, index = 0): void {
   cluster.setStatus(JOB, names(name, index).hosts, { ready: 3 });
   cluster.setStatus(JOB, names(name, index).runner, { ready: 1 });
 }
 
 test('runs a Simulation: creates its objects in order, and removes them at the end', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a', { seed: 3 });
   await leading(cluster, async (reported) => {
@@ -116,7 +116,7 @@ test('runs a Simulation: creates its objects in order, and removes them at the e
 });
 
 test('another operator changes nothing when it takes over, in every state', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a');
   const steps = [
@@ -138,7 +138,7 @@ test('another operator changes nothing when it takes over, in every state', asyn
 });
 
 test('writes an Event for running Simulations when an operator becomes the leader', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   for (const [name, word] of Object.entries({ a: 'Running', b: 'Complete' })) {
     simulation(cluster, name);
     cluster.setStatus(SIMULATION, name, { state: word });
@@ -151,7 +151,7 @@ test('writes an Event for running Simulations when an operator becomes the leade
 });
 
 test('refuses a Simulation without a Graph, and runs it when the Graph exists', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   simulation(cluster, 'a');
   simulation(cluster, 'b', { algorithm: 'nothing' });
   await leading(cluster, async () => {
@@ -168,7 +168,7 @@ test('refuses a Simulation without a Graph, and runs it when the Graph exists', 
 });
 
 test('refuses a Simulation that needs more hosts than allowed', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(
     cluster,
     'g',
@@ -182,7 +182,7 @@ test('refuses a Simulation that needs more hosts than allowed', async () => {
 });
 
 test("fails with the API server's message if it refuses an object", async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a');
   cluster.refuse(
@@ -202,7 +202,7 @@ test("fails with the API server's message if it refuses an object", async () => 
 });
 
 test('retries after a temporary failure', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a');
   cluster.refuse(SERVICE, new Error('not now'));
@@ -215,7 +215,7 @@ test('retries after a temporary failure', async () => {
 });
 
 test('creates a deleted runner again, and changes nothing else', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a');
   await leading(cluster, async () => {
@@ -234,7 +234,7 @@ test('creates a deleted runner again, and changes nothing else', async () => {
 });
 
 test('runs a series graph by graph beside another Simulation, and leaves nothing after deletion', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g1');
   graph(cluster, 'g2', ['0 1', '1']);
   simulation(cluster, 'a');
@@ -261,7 +261,7 @@ test('runs a series graph by graph beside another Simulation, and leaves nothing
 });
 
 test("in a queue of Kueue, hosts wait suspended, the runner follows, and Kueue's changes are kept", async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   const labels = { 'kueue.x-k8s.io/queue-name': 'lab', other: 'x' };
   simulation(cluster, 'a', {}, labels);
@@ -296,7 +296,7 @@ test("in a queue of Kueue, hosts wait suspended, the runner follows, and Kueue's
 });
 
 test('requests pods again that a quota refused, by a change of their Job', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a');
   const { hosts } = names('a');
@@ -317,7 +317,7 @@ test('requests pods again that a quota refused, by a change of their Job', async
 });
 
 test('does not touch Jobs of others', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   const labels = { [LABELS.managedBy]: 'gossip-operator' };
   cluster.put(JOB, { metadata: { name: 'other', namespace: 'n', labels } });
   await leading(cluster, () => sleep(20));

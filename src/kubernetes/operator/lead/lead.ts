@@ -1,6 +1,6 @@
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
 import { drawSeed } from '../../../base/random/seeds.ts';
-import type { Cluster, Job } from '../../api/index.ts';
+import type { Job, KubeClient } from '../../api/index.ts';
 import { firstQueued } from '../decide/queue.ts';
 import { createPodLosses } from '../diagnose/losses.ts';
 import type { EventRecorder, NewEvent } from '../events.ts';
@@ -17,7 +17,7 @@ import { createQueue } from './work-queue.ts';
 
 /** The dependencies of a leader. */
 export interface LeaderDependencies {
-  readonly cluster: Cluster;
+  readonly cluster: KubeClient;
   readonly namespaces: readonly string[];
   /**
    * A label selector for namespaces. The operator runs the Simulations in all matching namespaces, in addition to those

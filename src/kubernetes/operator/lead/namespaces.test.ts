@@ -4,21 +4,21 @@ import * as assert from 'uvu/assert';
 import { render, spellOption } from '../../../base/errors/index.ts';
 import { NAMESPACE } from '../../api/index.ts';
 import { SIMULATION } from '../../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../client.fixture.ts';
+import { type ClientFixture, clientFixture } from '../client.fixture.ts';
 import { type ManagedNamespaces, watchManagedNamespaces } from './namespaces.ts';
 
-function label(cluster: ClusterFixture, name: string, value?: string): void {
+function label(cluster: ClientFixture, name: string, value?: string): void {
   const labels = value === undefined ? undefined : { simulations: value };
   cluster.put(NAMESPACE, { metadata: { name, labels } });
 }
 
-function simulation(cluster: ClusterFixture, namespace: string, name: string, state = 'Queued') {
+function simulation(cluster: ClientFixture, namespace: string, name: string, state = 'Queued') {
   cluster.put(SIMULATION, { metadata: { namespace, name }, status: { state } } as object);
 }
 
 /** Serves the namespace `own` and labeled ones until the test has ended. */
 async function running(
-  cluster: ClusterFixture,
+  cluster: ClientFixture,
   use: (simulated: ManagedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
 ): Promise<string[]> {
   const controller = new AbortController();
@@ -52,7 +52,7 @@ async function running(
 }
 
 test('labeled namespaces are served while they have the label, given ones always', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   for (const name of ['own', 'a', 'b']) simulation(cluster, name, 's');
   label(cluster, 'own', 'true');
   label(cluster, 'a', 'true');
@@ -71,7 +71,7 @@ test('labeled namespaces are served while they have the label, given ones always
 });
 
 test('in a namespace that lost its label, running Simulations end and no others start', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   label(cluster, 'a', 'true');
   simulation(cluster, 'a', 'queued');
   simulation(cluster, 'a', 'running', 'Running');
@@ -93,7 +93,7 @@ test('in a namespace that lost its label, running Simulations end and no others 
 });
 
 test('reports a namespace without Roles once, runs the others, and runs it when it has them', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   for (const name of ['own', 'a', 'b']) {
     label(cluster, name, 'true');
     simulation(cluster, name, 's');
@@ -114,7 +114,7 @@ test('reports a namespace without Roles once, runs the others, and runs it when 
 });
 
 test('without the right to read namespaces, runs the given ones and names deploy/cluster-reader', async () => {
-  const cluster = clusterFixture();
+  const cluster = clientFixture();
   label(cluster, 'a', 'true');
   for (const name of ['own', 'a']) simulation(cluster, name, 's');
   cluster.allow('', false);

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { retry } from '../../../base/runtime/index.ts';
 import {
-  type Cluster,
   JOB,
   type Job,
+  type KubeClient,
   KubernetesError,
   NAMESPACE,
   type Namespace,
@@ -54,7 +54,7 @@ export interface ManagedNamespaces {
 
 /** Watches the Simulations and Jobs of the given namespaces, and of those that match the selector. */
 export function watchManagedNamespaces(
-  cluster: Cluster,
+  cluster: KubeClient,
   options: ManagedNamespacesOptions,
 ): ManagedNamespaces {
   const { namespaces, selector, notice, signal, pause } = options;
@@ -152,7 +152,7 @@ const DEFAULT_PAUSE_MS = 5000;
 
 /** Watches the Simulations of a namespace and their Jobs. Calls `onSimulation` only after all Jobs are known. */
 function watchManagedNamespace(
-  cluster: Cluster,
+  cluster: KubeClient,
   namespace: string,
   options: ManagedNamespaceOptions,
 ): ManagedNamespace {
@@ -275,7 +275,7 @@ interface LabeledNamespacesOptions extends WatchSettings {
 
 /** Watches the namespaces that match a label selector until the signal aborts. */
 function labeledNamespaces(
-  cluster: Cluster,
+  cluster: KubeClient,
   options: LabeledNamespacesOptions,
 ): { readonly synced: Promise<void>; readonly ended: Promise<void> } {
   const { selector, onLabeled, onUnlabeled, notice, signal, pause = DEFAULT_PAUSE_MS } = options;

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withClock } from '../../../base/runtime/clocks.fixture.ts';
 import { timedTest } from '../../../server/within.fixture.ts';
-import type { Cluster, Job } from '../../api/index.ts';
+import type { Job, KubeClient } from '../../api/index.ts';
 import { combineProgress, createProgressPolls, fetchProgress } from './progress.ts';
 
 const worker = { phase: 'playing', runsDone: 5, runs: 10, folder: 'x-0123abcd' } as const;
@@ -33,7 +33,7 @@ timedTest('lists pods that do not respond again when their Job changes, or after
       return { items: [] };
     }
     const ended = new AbortController();
-    const polls = createProgressPolls({ mapList } as unknown as Cluster, () => {}, ended.signal);
+    const polls = createProgressPolls({ mapList } as unknown as KubeClient, () => {}, ended.signal);
     const job = (namespace: string, version: number): Job => ({
       metadata: { namespace, uid: namespace, resourceVersion: `${version}` },
     });

@@ -1,6 +1,6 @@
 import { get } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
-import type { Cluster, Job, Pod } from '../../api/index.ts';
+import type { Job, KubeClient, Pod } from '../../api/index.ts';
 import { mapJobPods } from '../diagnose/read.ts';
 import { PROGRESS_PORT } from '../names.ts';
 import { type JobProgress, parseProgress, parseTerminationMessage } from '../runner-messages.ts';
@@ -45,7 +45,7 @@ const POLL_CONCURRENCY = 16;
  * has changed.
  */
 export function createProgressPolls(
-  cluster: Cluster,
+  cluster: KubeClient,
   onChange: (key: string) => void,
   signal: AbortSignal,
 ): ProgressPolls {
@@ -83,7 +83,7 @@ export function createProgressPolls(
   };
 }
 
-async function pollJob(cluster: Cluster, polled: PolledJob): Promise<void> {
+async function pollJob(cluster: KubeClient, polled: PolledJob): Promise<void> {
   const { job } = polled;
   const version = job.metadata?.resourceVersion;
   const now = performance.now();

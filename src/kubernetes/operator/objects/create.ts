@@ -1,7 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import type { Certificates } from '../../../server/tls/credentials.ts';
 import { estimatePods, keepsObjects, namedViews } from '../../../simulator/estimate/index.ts';
-import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
+import {
+  JOB,
+  type Job,
+  type KubeClient,
+  NETWORK_POLICY,
+  SECRET,
+  SERVICE,
+} from '../../api/index.ts';
 import { readClusterDomain } from '../../runner-pod/dns.ts';
 import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
@@ -72,7 +79,7 @@ const TOKEN_BYTES = 32;
  * the runner's Job is created only after the hosts have been admitted.
  */
 export async function createObjects(
-  cluster: Cluster,
+  cluster: KubeClient,
   blueprint: Blueprint,
   existing: readonly Job[],
   signal: AbortSignal,
@@ -98,7 +105,7 @@ export async function createObjects(
  * a change triggers another reconciliation, which tries again.
  */
 export async function updateParallelism(
-  cluster: Cluster,
+  cluster: KubeClient,
   { job, parallelism }: NonNullable<Decision['widen']>,
   signal: AbortSignal,
 ): Promise<void> {
@@ -119,7 +126,7 @@ export async function updateParallelism(
  * so old and new pods never run at the same time.
  */
 export async function removeObjects(
-  cluster: Cluster,
+  cluster: KubeClient,
   simulation: ParsedSimulation,
   { graph, hosts, runner, policy }: Removal,
   signal: AbortSignal,
