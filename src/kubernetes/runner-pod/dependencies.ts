@@ -3,7 +3,7 @@ import type { Identity } from '../../server/caller.ts';
 import type { Strategies } from '../../simulator/model/strategies.ts';
 import type { Storage } from '../../storage/index.ts';
 import type { ReadGraph } from './graphs.ts';
-import type { ClusterHosts } from './host-pods.ts';
+import type { ExpectedHosts } from './host-pods.ts';
 import type { ProgressTracker } from './progress.ts';
 import type { PodVariables } from './variables-page.ts';
 
@@ -23,7 +23,7 @@ export interface AssignmentDependencies {
   readonly domain: string;
   /** The port on which hosts listen for their runner. */
   readonly hostPort: number;
-  readonly lookup: ClusterHosts['lookup'];
+  readonly lookup: ExpectedHosts['lookup'];
   /** Makes the variables of node services available to their pods. */
   readonly serveVariables: (variables: PodVariables) => void;
   readonly progress: ProgressTracker;

@@ -4,7 +4,7 @@ import { type HostOptions, type ServedHost, serveHost } from '../../hosts/server
 /**
  * For tests: hosts on different addresses of this machine with the same port, like pods, and a name server for them.
  */
-export interface TestCluster {
+export interface TestPods {
   readonly port: number;
   /** Addresses by name; a name without one does not resolve. */
   readonly records: Map<string, string>;
@@ -18,7 +18,7 @@ export interface TestCluster {
 }
 
 /** For tests: runs a test with an empty cluster and stops its hosts afterwards. */
-export async function withCluster(use: (cluster: TestCluster) => Promise<void>): Promise<void> {
+export async function withHostPods(use: (cluster: TestPods) => Promise<void>): Promise<void> {
   const hosts = new Map<string, ServedHost>();
   const records = new Map<string, string>();
   const queries: string[] = [];

@@ -11,19 +11,19 @@ import { csvRecords } from '../../simulator/results/index.ts';
 import { accepted, comparable, dependencies, NAMESPACE, runAtOnce } from './assignment.fixture.ts';
 import { hostNames } from './dns.ts';
 import { executeAssignment } from './execute-assignment.ts';
-import { type TestCluster, withCluster } from './host-pods.fixture.ts';
-import { type ClusterHosts, openClusterHosts } from './host-pods.ts';
+import { type TestPods, withHostPods } from './host-pods.fixture.ts';
+import { type ExpectedHosts, openHostPods } from './host-pods.ts';
 import { createProgressTracker } from './progress.ts';
 
 const PARTS = '0 1\n2 3\n3 4\n4 5\n5 2\n6 7\n';
 const NEVER = new AbortController().signal;
 
-function hostsOf({ port, lookup }: TestCluster, more: Partial<ClusterHosts> = {}): ClusterHosts {
+function hostsOf({ port, lookup }: TestPods, more: Partial<ExpectedHosts> = {}): ExpectedHosts {
   const names = ['a-0.s.', 'a-1.s.', 'a-2.s.'];
   return { names, port, token: 'secret', deadline: 120_000, lookup, onReady() {}, ...more };
 }
 
-async function hostFor(cluster: TestCluster, name: string, more = {}): Promise<string> {
+async function hostFor(cluster: TestPods, name: string, more = {}): Promise<string> {
   const address = await cluster.start(more);
   cluster.records.set(name, address);
   return address;
@@ -36,14 +36,14 @@ async function failure(promise: Promise<unknown>): Promise<GossipError> {
 }
 
 timedTest('waits for hosts that start late, and does not look up a resolved name again', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     const counts: number[] = [];
     const hosts = hostsOf(cluster, {
       onReady: (ready) => counts.push(ready),
       addressLifetime: 3_600_000,
     });
     await hostFor(cluster, 'a-0.s.');
-    const opened = openClusterHosts(hosts, NEVER);
+    const opened = openHostPods(hosts, NEVER);
     const asked = (name: string, from = 0) =>
       cluster.queries.slice(from).filter((question) => question === name).length;
     // Its name resolves before the host starts.
@@ -74,28 +74,28 @@ timedTest('waits for hosts that start late, and does not look up a resolved name
 );
 
 timedTest('names the hosts that missed the deadline, with a reason', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     await hostFor(cluster, 'a-1.s.');
     const hosts = hostsOf(cluster, { deadline: 400 });
-    const { code, message } = await failure(openClusterHosts(hosts, NEVER));
+    const { code, message } = await failure(openHostPods(hosts, NEVER));
     assert.is(code, 'failed');
     assert.is(message, '2 of 3 hosts did not answer: a-0, a-2 (a-0: queryA ENOTFOUND a-0.s.)');
     const names = hostNames({ job: 'j', service: 's', namespace: 'n' }, 40, 'c');
-    const many = await failure(openClusterHosts({ ...hosts, names }, NEVER));
+    const many = await failure(openHostPods({ ...hosts, names }, NEVER));
     assert.match(many.message, /^40 of 40 hosts did not answer: j-0, .*, j-\d+ and 35 more \(j-/);
   }),
 );
 
 timedTest('keeps waiting if a host refuses the token, but not if it runs another version', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     await hostFor(cluster, 'a-0.s.');
     await hostFor(cluster, 'a-1.s.', { token: 'of others' });
     await hostFor(cluster, 'a-2.s.');
     const hosts = hostsOf(cluster, { deadline: 400 });
-    const { message } = await failure(openClusterHosts(hosts, NEVER));
+    const { message } = await failure(openHostPods(hosts, NEVER));
     assert.match(message, /^1 of 3 hosts did not answer: a-1 \(a-1: .*token/);
     await hostFor(cluster, 'a-2.s.', { version: '0.0.1' });
-    const other = await failure(openClusterHosts({ ...hosts, deadline: 60_000 }, NEVER));
+    const other = await failure(openHostPods({ ...hosts, deadline: 60_000 }, NEVER));
     assert.match(
       other.message,
       /runs gossip 0\.0\.1, but this runner is .*: use the same version for both/,
@@ -104,11 +104,11 @@ timedTest('keeps waiting if a host refuses the token, but not if it runs another
 );
 
 timedTest('looks up two names again if they resolve to the same address', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     const address = await hostFor(cluster, 'a-0.s.');
     await hostFor(cluster, 'a-1.s.');
     cluster.records.set('a-2.s.', address);
-    const opened = openClusterHosts(hostsOf(cluster), NEVER);
+    const opened = openHostPods(hostsOf(cluster), NEVER);
     await sleep(300);
     const own = await hostFor(cluster, 'a-0.s.');
     const { remotes, kill } = await opened;
@@ -121,11 +121,11 @@ timedTest('looks up two names again if they resolve to the same address', () =>
 );
 
 timedTest('looks up a name again if its host does not answer for a while', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     const gone = await hostFor(cluster, 'a-0.s.');
     await cluster.kill(gone);
     const hosts = hostsOf(cluster, { names: ['a-0.s.'], addressLifetime: 100 });
-    const opened = openClusterHosts(hosts, NEVER);
+    const opened = openHostPods(hosts, NEVER);
     await sleep(300);
     const address = await hostFor(cluster, 'a-0.s.');
     const { remotes, kill } = await opened;
@@ -135,7 +135,7 @@ timedTest('looks up a name again if its host does not answer for a while', () =>
 );
 
 timedTest('reconfigures hosts whose earlier runner had a clock ahead of ours', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     const graph = ring(12);
     const configuration: HostConfiguration = {
       graph,
@@ -154,7 +154,7 @@ timedTest('reconfigures hosts whose earlier runner had a clock ahead of ours', (
     for (const name of hosts.names) await hostFor(cluster, name);
     const { now } = Date;
     for (const ahead of [3_600_000, 0]) {
-      const { remotes, kill } = await openClusterHosts(hosts, NEVER);
+      const { remotes, kill } = await openHostPods(hosts, NEVER);
       Date.now = () => now() + ahead;
       try {
         await createRemoteHosts(remotes, 4).configure(configuration);
@@ -167,9 +167,9 @@ timedTest('reconfigures hosts whose earlier runner had a clock ahead of ours', (
 );
 
 timedTest('stops waiting with the reason of its signal', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     const leaving = new AbortController();
-    const opened = openClusterHosts(hostsOf(cluster), leaving.signal);
+    const opened = openHostPods(hostsOf(cluster), leaving.signal);
     await sleep(50);
     leaving.abort('SIGTERM');
     assert.is(await opened.catch((reason) => reason), 'SIGTERM');
@@ -177,16 +177,13 @@ timedTest('stops waiting with the reason of its signal', () =>
 );
 
 timedTest('supports hosts with IPv6 addresses', () =>
-  withCluster(async (cluster) => {
+  withHostPods(async (cluster) => {
     try {
       await hostFor(cluster, 'a-0.s.', { host: '::1' });
     } catch {
       return; // this machine has no IPv6
     }
-    const { remotes, kill } = await openClusterHosts(
-      hostsOf(cluster, { names: ['a-0.s.'] }),
-      NEVER,
-    );
+    const { remotes, kill } = await openHostPods(hostsOf(cluster, { names: ['a-0.s.'] }), NEVER);
     assert.is(remotes[0].client.address, `[::1]:${cluster.port}`);
     assert.match(remotes[0].peerAddress, /^\[::1\]:\d+$/);
     await kill();
@@ -198,7 +195,7 @@ const NODES_PER_HOST = 4;
 
 /** Executes the runs on one graph on the hosts of a cluster. */
 async function runGraph(
-  cluster: TestCluster,
+  cluster: TestPods,
   folder: string,
   graph: number,
   onRun: (done: number) => Promise<unknown> | undefined = () => undefined,
@@ -235,7 +232,7 @@ async function runGraph(
 }
 
 timedTest('two graphs on separate hosts give the same files as gossip run', () =>
-  withCluster((cluster) =>
+  withHostPods((cluster) =>
     inFolder({}, async (folder) => {
       const expected = await runAtOnce();
       for (const graph of [0, 1]) {
@@ -261,7 +258,7 @@ timedTest('two graphs on separate hosts give the same files as gossip run', () =
 );
 
 timedTest('finds a host that is replaced during a run, with the same results', () =>
-  withCluster((cluster) =>
+  withHostPods((cluster) =>
     inFolder({}, async (folder) => {
       const name = 'g0-2.g0.lab.svc.cluster.test.';
       let replaced = false;
@@ -288,7 +285,7 @@ timedTest('finds a host that is replaced during a run, with the same results', (
 timedTest(
   'plays the largest connected component of an object on only as many hosts as it needs',
   () =>
-    withCluster((cluster) =>
+    withHostPods((cluster) =>
       inFolder({ 'hosts/g.txt': PARTS, 'memory/g.txt': PARTS }, async (folder) => {
         const graph = {
           apiVersion: 'gossip.io/v1',
@@ -326,7 +323,7 @@ timedTest(
 );
 
 timedTest('the runners of two graphs fill one live folder, and the last counts the late runs', () =>
-  withCluster((cluster) =>
+  withHostPods((cluster) =>
     inFolder({}, async (folder) => {
       const live = {
         live: true,
@@ -356,7 +353,7 @@ timedTest('the runners of two graphs fill one live folder, and the last counts t
 );
 
 timedTest('missing hosts stop the assignment, even while graphs are measured', () =>
-  withCluster((cluster) =>
+  withHostPods((cluster) =>
     inFolder({}, async (folder) => {
       const play = {
         ...({ on: 'hosts', graph: 0, hosts: 4, nodesPerHost: 4, startDeadlineSeconds: 1 } as const),

@@ -10,7 +10,7 @@ import { formatAddress } from '../../server/address.ts';
 import type { Identity } from '../../server/caller.ts';
 
 /** Describes the hosts in a cluster that the runner waits for. */
-export interface ClusterHosts extends Identity {
+export interface ExpectedHosts extends Identity {
   /** The absolute DNS name of each host, by host index. */
   readonly names: readonly string[];
   /** The port on which every host listens for the runner. */
@@ -53,10 +53,7 @@ const MAX_NAMED = 5;
  * The message names these hosts.
  * @throws the signal's reason if the signal is aborted
  */
-export async function openClusterHosts(
-  hosts: ClusterHosts,
-  signal: AbortSignal,
-): Promise<Processes> {
+export async function openHostPods(hosts: ExpectedHosts, signal: AbortSignal): Promise<Processes> {
   const { names, deadline, onReady } = hosts;
   const end = performance.now() + deadline;
   const found: (ConnectedHost | undefined)[] = new Array(names.length);
@@ -127,7 +124,7 @@ interface ConnectedHost {
  */
 async function waitForHost(
   name: string,
-  hosts: ClusterHosts,
+  hosts: ExpectedHosts,
   end: number,
   signal: AbortSignal,
 ): Promise<ConnectedHost | Pick<UnreachableHost, 'reason'>> {

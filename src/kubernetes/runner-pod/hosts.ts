@@ -48,8 +48,8 @@ export function waitForHosts(
   const open = () => {
     const begin = performance.now();
     // Imported lazily, because in-memory runs do not need the host client.
-    const opened = import('./host-pods.ts').then(({ openClusterHosts }) =>
-      openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, combinedSignal),
+    const opened = import('./host-pods.ts').then(({ openHostPods }) =>
+      openHostPods({ ...identity, names, port, deadline, lookup, onReady }, combinedSignal),
     );
     // Attach handlers for success and failure here, because the executor may not be awaiting `opened` yet.
     opened.then(

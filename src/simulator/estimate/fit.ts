@@ -5,7 +5,7 @@ import { MAX_LIVE_HOSTS } from '../model/time/settings.ts';
 import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { bytesText, coresText } from './format.ts';
-import type { ClusterNeeds, Pods } from './kubernetes-needs.ts';
+import type { KubernetesNeeds, Pods } from './kubernetes-needs.ts';
 
 /** The available capacity. A missing field means no limit. */
 export interface Limits {
@@ -45,7 +45,7 @@ const MAX_PODS_PER_JOB = 100_000;
 
 /** Returns a message, as a sentence without a final period, for each cluster limit that the simulation exceeds. */
 export function findLimitViolations(
-  cluster: ClusterNeeds,
+  cluster: KubernetesNeeds,
   limits: Limits,
   isLive: boolean,
   deployment: DeploymentSpec,
@@ -105,7 +105,7 @@ function checkBound(need: Need | null, { most, says, allowed = '' }: Bound): Mes
  * internal names `holders` and `secret`. Returns null for any other resource.
  */
 function computeNeed(
-  cluster: ClusterNeeds,
+  cluster: KubernetesNeeds,
   deployment: DeploymentSpec,
   resource: string,
 ): Need | null {

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { joinMessages, render, spellResource } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../requests/deployment.ts';
 import type { Machine } from './fit.ts';
-import { checkClusterCapacity } from './kubernetes-capacity.ts';
+import { checkKubernetesCapacity } from './kubernetes-capacity.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 const sizesOf = (nodes: number): SimulationSizes => ({
@@ -155,7 +155,7 @@ const ROWS: [
 
 for (const [what, nodes, deployment, machines, problem] of ROWS) {
   test(`room on machines: ${what}`, () => {
-    const { problems, notes } = checkClusterCapacity(machines, sizesOf(nodes), deployment);
+    const { problems, notes } = checkKubernetesCapacity(machines, sizesOf(nodes), deployment);
     if (problem === null) {
       assert.equal(problems, []);
       assert.match(notes.join(), /can hold \d+ .*if nothing else runs there/);
@@ -166,10 +166,10 @@ for (const [what, nodes, deployment, machines, problem] of ROWS) {
 test('suggests a number of nodes per host that fits', () => {
   for (const nodes of [400, 5000, 100_000]) {
     const machines = [machine(300), small('1', '4Gi')];
-    const [problem] = checkClusterCapacity(machines, sizesOf(nodes), {}).problems;
+    const [problem] = checkKubernetesCapacity(machines, sizesOf(nodes), {}).problems;
     const nodesPerHost = Number(/nodesPerHost: (\d+)"$/.exec(render(problem, spellResource))?.[1]);
     assert.equal(
-      checkClusterCapacity(machines, sizesOf(nodes), { nodesPerHost }).problems,
+      checkKubernetesCapacity(machines, sizesOf(nodes), { nodesPerHost }).problems,
       [],
       problem,
     );
@@ -180,10 +180,10 @@ test('suggests a number of node services per pod that fits', () => {
   const deployment = 'node-services';
   for (const memory of ['1Gi', '2Gi', '4Gi', '8Gi']) {
     const machines = [small('16', memory)];
-    const [problem] = checkClusterCapacity(machines, sizesOf(1000), { deployment }).problems;
+    const [problem] = checkKubernetesCapacity(machines, sizesOf(1000), { deployment }).problems;
     const nodesPerHost = Number(/nodesPerHost: (\d+)"$/.exec(render(problem, spellResource))?.[1]);
     assert.ok(nodesPerHost > 1, memory);
-    const { problems } = checkClusterCapacity(machines, sizesOf(1000), {
+    const { problems } = checkKubernetesCapacity(machines, sizesOf(1000), {
       deployment,
       nodesPerHost,
     });

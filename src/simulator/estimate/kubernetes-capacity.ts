@@ -4,11 +4,11 @@ import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import { countText } from './format.ts';
-import { clusterNeeds, findLargestSizes } from './kubernetes-needs.ts';
+import { estimateKubernetesNeeds, findLargestSizes } from './kubernetes-needs.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 /** The capacity that a cluster's machines have for a simulation, assuming that nothing else runs there. */
-export interface ClusterCapacity {
+export interface KubernetesCapacity {
   /** The number of machines that the simulation's pods can be scheduled on. */
   readonly machines: number;
   /** The reasons why the simulation does not fit, as sentences without a final period. */
@@ -26,11 +26,11 @@ const GROWTH = 1.1;
  * Compares the needs of a simulation with the machines of a cluster. Other pods on those machines are not taken into
  * account.
  */
-export function checkClusterCapacity(
+export function checkKubernetesCapacity(
   all: readonly Machine[],
   sizes: SimulationSizes,
   deployment: DeploymentSpec,
-): ClusterCapacity {
+): KubernetesCapacity {
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {
@@ -39,7 +39,7 @@ export function checkClusterCapacity(
       'change spec.pod.nodeSelector or spec.pod.tolerations, or wait until a machine is ready';
     return { ...room, problems: [`${why}: ${fix}`] };
   }
-  const { holders, runner } = clusterNeeds(sizes, deployment);
+  const { holders, runner } = estimateKubernetesNeeds(sizes, deployment);
   const fitting = podsThatFit(machines, holders, runner);
   const word = podNoun(deployment);
   const where = `the ${formatCount(machines.length, 'machine')} available to the simulation`;
@@ -74,7 +74,7 @@ function suggestNodesPerHost(
 ): Message {
   const { nodes } = findLargestSizes(sizes.graphs);
   for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
-    const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
+    const { holders, runner } = estimateKubernetesNeeds(sizes, { ...deployment, nodesPerHost });
     if (podsThatFit(machines, holders, runner) >= holders.count)
       return msg`set ${setting({ nodesPerHost })}`;
     if (nodesPerHost === nodes) return 'it cannot run there';

@@ -8,7 +8,7 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
  * The resources that a simulation needs in a cluster. Graphs are simulated one at a time, so these are the needs of the
  * largest graph.
  */
-export interface ClusterNeeds {
+export interface KubernetesNeeds {
   /**
    * The pods that simulate the graph's nodes. These are either host pods, which each hold some of the nodes, or worker
    * pods, which each execute whole runs.
@@ -49,7 +49,10 @@ export interface Pods {
 const PODS_PER_MACHINE = 110;
 const ENDPOINTS_PER_SLICE = 100;
 
-export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec): ClusterNeeds {
+export function estimateKubernetesNeeds(
+  sizes: SimulationSizes,
+  deployment: DeploymentSpec,
+): KubernetesNeeds {
   const { graphs } = sizes;
   const largest = findLargestSizes(graphs);
   const { parallelism = 1, pod } = deployment;

@@ -7,8 +7,12 @@ import type { DeploymentSpec } from '../requests/index.ts';
 import { findLimitViolations, type Limits } from './fit.ts';
 import { bytesText } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
-import { checkClusterCapacity } from './kubernetes-capacity.ts';
-import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './kubernetes-needs.ts';
+import { checkKubernetesCapacity } from './kubernetes-capacity.ts';
+import {
+  estimateKubernetesNeeds,
+  findLargestSizes,
+  type KubernetesNeeds,
+} from './kubernetes-needs.ts';
 import {
   hostBytes,
   memoryBytes,
@@ -65,7 +69,7 @@ export interface Needs<Text extends Message = Message> {
   /** The peak memory of all local processes, or the total memory request of all pods, in bytes. */
   readonly memory: number;
   /** The needs in a cluster; null if the simulation runs on this machine. */
-  readonly cluster: ClusterNeeds | null;
+  readonly cluster: KubernetesNeeds | null;
   readonly results: ResultsNeeds;
   readonly time: TimeNeeds;
   /** A message for each limit that the simulation's needs exceed. Each message is a sentence without a final period. */
@@ -157,7 +161,7 @@ function externalBytes({ graphs }: Pick<SimulationSizes, 'graphs'>): number {
  * the graph alone, but a run needs more memory when many items are in flight at once, or when its nodes hold
  * memory outside the heap.
  */
-function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
+function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: KubernetesNeeds): string[] {
   const isCovered = sizes.live || (sizes.views && externalBytes(sizes) === 0);
   const bytes = isCovered ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
   if (bytes <= (parseQuantity(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
@@ -204,7 +208,7 @@ function withThreadsThatFit(sizes: SimulationSizes, jobs: number, runs: number, 
  * Returns the reasons why a run of a membership protocol would be rejected in the cluster, one message per reason. For
  * example, the run may need more memory than a worker pod's limit allows.
  */
-function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
+function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: KubernetesNeeds) {
   if (views === undefined) return [];
   const { nodes } = findLargestSizes(graphs);
   const anywhere = findViewsProblem(views, nodes, {});
@@ -245,8 +249,8 @@ function inCluster(
   limits: Limits,
   { byGraph }: RoundsEstimate,
 ) {
-  const needed = clusterNeeds(sizes, deployment);
-  const room = limits.cluster && checkClusterCapacity(limits.cluster, sizes, deployment);
+  const needed = estimateKubernetesNeeds(sizes, deployment);
+  const room = limits.cluster && checkKubernetesCapacity(limits.cluster, sizes, deployment);
   // The number of machines in use, if the cluster is known. It cannot exceed the number of pods.
   const known = room && Math.max(1, Math.min(room.machines, needed.pods));
   const cluster = { ...needed, machines: limits.machines ?? known ?? needed.machines };
@@ -299,7 +303,7 @@ function checkMemoryLimit(memory: number, limits: Limits): string[] {
 }
 
 function collectClusterNotes(
-  { graphBytes, machines, limits: { cpu } }: ClusterNeeds,
+  { graphBytes, machines, limits: { cpu } }: KubernetesNeeds,
   { quotas = [], machines: given, cluster }: Limits,
 ): string[] {
   const notes: string[] = [];

@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { withoutCluster } from './no-kubernetes.fixture.ts';
+import { withoutKubernetes } from './no-kubernetes.fixture.ts';
 
 const ON_KUBERNETES = ['plan', KARATE, '--seed', '1', '--on', 'kubernetes'];
 
-withoutCluster(test);
+withoutKubernetes(test);
 
 /** Returns the line of a table that begins with a word. */
 function lineOf(stdout: string, what: string): string {

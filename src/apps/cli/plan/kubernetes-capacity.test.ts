@@ -8,11 +8,11 @@ import {
   withApiServer,
 } from '../../../kubernetes/api/api-server.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { withoutCluster } from './no-kubernetes.fixture.ts';
+import { withoutKubernetes } from './no-kubernetes.fixture.ts';
 
 const ON_KUBERNETES = ['plan', KARATE, '--seed', '1', '--on', 'kubernetes'];
 
-withoutCluster(test);
+withoutKubernetes(test);
 
 test('checks the quotas and machines of a cluster, and reports which it could read', async () => {
   const list = (...items: object[]) => json({ metadata: { resourceVersion: '1' }, items });

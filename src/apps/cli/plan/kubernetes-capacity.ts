@@ -9,7 +9,7 @@ import type { Limits } from '../../../simulator/estimate/index.ts';
 import type { KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 
 /** The capacity of a cluster, as far as it is known. */
-export interface ClusterCapacity {
+export interface KubernetesCapacity {
   readonly limits: Pick<Limits, 'quotas' | 'cluster'>;
   /** The sentences to print if a simulation fits these limits. */
   readonly fits: string;
@@ -26,7 +26,7 @@ const SINGLE_ATTEMPT = { patience: 0, deadline: 5000 };
  *
  * @throws GossipError if the cluster does not respond and --context or --namespace was given
  */
-export async function readClusterCapacity(flags: KubernetesFlags): Promise<ClusterCapacity> {
+export async function readKubernetesCapacity(flags: KubernetesFlags): Promise<KubernetesCapacity> {
   const isNamed = flags.namespace !== undefined || flags.context !== undefined;
   try {
     return await queryCapacity(flags, isNamed ? {} : SINGLE_ATTEMPT);
@@ -40,7 +40,7 @@ export async function readClusterCapacity(flags: KubernetesFlags): Promise<Clust
 async function queryCapacity(
   { namespace, context }: KubernetesFlags,
   options: Partial<typeof SINGLE_ATTEMPT>,
-): Promise<ClusterCapacity> {
+): Promise<KubernetesCapacity> {
   const connection = await connectKubernetes(process.env, context);
   const cluster = openCluster(connection, { fieldManager: 'gossip-plan' });
   try {

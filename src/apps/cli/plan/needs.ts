@@ -153,8 +153,8 @@ export async function resolveCapacity(
   if (on !== 'kubernetes')
     return { limits: memory === undefined ? getMemoryLimits() : { memory }, fits: 'It fits.' };
   // Imported lazily, because the module is large.
-  const { readClusterCapacity } = await import('./kubernetes-capacity.ts');
-  const found = await readClusterCapacity(flags);
+  const { readKubernetesCapacity } = await import('./kubernetes-capacity.ts');
+  const found = await readKubernetesCapacity(flags);
   const given = CAPACITY_FLAGS.filter(([flag]) => flags[flag] !== undefined).map(
     ([, written]) => written,
   );

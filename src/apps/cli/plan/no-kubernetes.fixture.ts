@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Test } from 'uvu';
 
 /** For tests: sets KUBECONFIG so that tests use no cluster except those that they create. */
-export function withoutCluster(test: Test): void {
+export function withoutKubernetes(test: Test): void {
   const { KUBECONFIG } = process.env;
   test.before(() => {
     process.env.KUBECONFIG = join(tmpdir(), 'no-kubeconfig');

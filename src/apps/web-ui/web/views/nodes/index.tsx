@@ -9,7 +9,7 @@ import { linkWith, type PageView } from '../../place.ts';
 import { HostsScreen } from './hosts-screen.tsx';
 import { Problems } from './screen.tsx';
 import { ServicesScreen } from './services-screen.tsx';
-import { type HostsState, initialHostsState, withMessage } from './watched.ts';
+import { initialWatchedState, type WatchedState, withMessage } from './watched.ts';
 
 /**
  * The view that shows real nodes as a replay shows a run: node services, or the nodes of hosts while a runner executes a
@@ -54,15 +54,15 @@ const Nodes: PageView = ({ params }) => {
  * Subscribes to the state of the hosts, and rerenders the calling component at most once per frame when that state
  * changes.
  */
-function useWatched(): { watched: HostsState; error: string | null } {
+function useWatched(): { watched: WatchedState; error: string | null } {
   const client = useClient();
   const { version } = useConnection();
-  const [watched, setWatched] = useState(initialHostsState);
+  const [watched, setWatched] = useState(initialWatchedState);
   const [error, setError] = useState<string | null>(null);
   const frame = useRef<number | null>(null);
   useStream(
     async (signal, answered) => {
-      let now = initialHostsState();
+      let now = initialWatchedState();
       const draw = () => {
         frame.current = null;
         setWatched(now);

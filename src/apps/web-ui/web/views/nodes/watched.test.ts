@@ -7,14 +7,14 @@ import {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryEncoder } from '../../../replay/index.ts';
 import { byRound } from '../../charts/lines.ts';
-import { initialHostsState, withMessage } from './watched.ts';
+import { initialWatchedState, withMessage } from './watched.ts';
 
 const encoder = (start: number[]) =>
   createHistoryEncoder({ aggregate: 'minimum', tolerance: 0, start: Float64Array.from(start) });
 const graph = (...names: string[]) => create(GraphPictureSchema, { names });
 
 test('collects graph, rounds and problems, and starts again with the next graph', () => {
-  let watched = withMessage(initialHostsState(), { problems: ['b does not answer'] });
+  let watched = withMessage(initialWatchedState(), { problems: ['b does not answer'] });
   assert.equal(watched.problems, ['b does not answer']);
   watched = withMessage(watched, { graph: graph('a', 'b', 'c'), problems: [] });
   const rounds = encoder([1, 2, 3]);
@@ -39,7 +39,7 @@ test('keeps the graph of node services while it is the same, and the report befo
       nodeServices: report && create(WatchedNodesSchema, report),
       problems: [],
     });
-  const first = receive(initialHostsState(), { graph: graph('a') });
+  const first = receive(initialWatchedState(), { graph: graph('a') });
   const second = receive(first, { graph: graph('a') });
   assert.is(second.services.report.graph, first.services.report.graph);
   assert.is(second.services.before, first.services.report);

@@ -9,7 +9,7 @@ import { emptyHistory, type LoadedHistory } from '../../calls/history.ts';
 import type { Services } from './node-states.ts';
 
 /** The state received so far from a WatchHosts stream. */
-export interface HostsState {
+export interface WatchedState {
   /** The hosts' graph, or null if it is not known yet. */
   readonly picture: GraphPicture | null;
   /** The rounds of the current run, as a new object after each change. Empty before the first round. */
@@ -20,7 +20,7 @@ export interface HostsState {
   readonly problems: readonly string[];
 }
 
-export function initialHostsState(): HostsState {
+export function initialWatchedState(): WatchedState {
   return { picture: null, history: emptyHistory(), services: null, problems: [] };
 }
 
@@ -29,9 +29,9 @@ export function initialHostsState(): HostsState {
  * received so far are discarded.
  */
 export function withMessage(
-  before: HostsState,
+  before: WatchedState,
   { graph, part, problems, nodeServices }: Omit<WatchHostsResponse, '$typeName'>,
-): HostsState {
+): WatchedState {
   const history = graph === undefined ? before.history : emptyHistory();
   if (part !== undefined) history.decoder.add(part);
   return {

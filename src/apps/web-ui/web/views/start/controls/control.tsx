@@ -8,7 +8,7 @@ import { SCHEDULE } from '../schedule.ts';
 import { Algorithms } from './algorithms.tsx';
 import { ParameterField } from './parameter-field.tsx';
 import { Protocols } from './protocols.tsx';
-import { ClusterState } from './running-cluster.tsx';
+import { RunningClusterChoice } from './running-cluster.tsx';
 import { ScheduleField } from './schedule-field.tsx';
 import { Regions, TableButton } from './tables.tsx';
 
@@ -70,7 +70,7 @@ export function Control({ name, ...props }: ControlProps & { name: string }) {
   if (question === BEST && name === 'start')
     return (
       <>
-        <ClusterState
+        <RunningClusterChoice
           isRunning={'runningFor' in defaults}
           onChange={(fields) => onChange({ fields: { ...form.fields, ...fields } })}
         />

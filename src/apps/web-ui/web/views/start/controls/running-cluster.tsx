@@ -3,7 +3,7 @@ import { Radios } from '../field.tsx';
 const RUNNING = { title: 'Running cluster', schedule: '' };
 const COLD = { title: 'Cold start', schedule: 'ascending' };
 
-export function ClusterState({
+export function RunningClusterChoice({
   isRunning,
   onChange,
 }: {
