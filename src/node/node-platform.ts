@@ -10,8 +10,8 @@ import type { SocketBudget } from '../transport/tcp/budget.ts';
 import { connectTo } from '../transport/tcp/connect.ts';
 import { createTcpTransport, resolveSeed } from '../transport/tcp/tcp.ts';
 import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
+import { openStateFile } from './member/saved/state-file.ts';
 import type { Platform } from './open-node.ts';
-import { openStateFile } from './saved/state-file.ts';
 
 /**
  * Creates the platform of Node and Deno: TCP, folders of strategies, and metrics.

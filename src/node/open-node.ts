@@ -10,7 +10,7 @@ import { listAddresses } from '../transport/names.ts';
 import type { PeerListener, PeerTransport } from '../transport/transport.ts';
 import type { ClockParts, NodeClock } from './clock/clock.ts';
 import { createNodeController, type NodeController } from './controller/controller.ts';
-import type { ResolveSeed } from './neighbors/seeds.ts';
+import type { ResolveSeed } from './member/membership/seeds.ts';
 import { createNode } from './node.ts';
 import type { NodeStorage } from './options.ts';
 import { openNodeStorage } from './saved/storage.ts';

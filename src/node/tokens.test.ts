@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { errorOf, testCluster } from './cluster.fixture.ts';
-import { createSeal } from './sealed/seal.ts';
+import { createSeal } from './member/wire/seal.ts';
 import { serveNode } from './serve-node.ts';
 import { sendRaw, startNode, testInTime, withNode, withPeer } from './served-node.fixture.ts';
 

@@ -8,8 +8,8 @@ import { listenOn } from '../../server/listening.ts';
 import { timedTest } from '../../server/within.fixture.ts';
 import { EXCHANGE_DEADLINE } from '../../transport/transport.ts';
 import { readNodeOptions } from '../environment.ts';
+import { createSeal } from '../member/wire/seal.ts';
 import { createNodePlatform } from '../node-platform.ts';
-import { createSeal } from '../sealed/seal.ts';
 import { serveNode } from '../serve-node.ts';
 import { createService, WEB_PLATFORM } from '../service.ts';
 

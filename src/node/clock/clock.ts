@@ -10,22 +10,22 @@
 import type { HttpTransport } from '../../transport/http.ts';
 import type { SealedMessage } from '../../transport/transport.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
-import { createEntries, type Entries } from '../entries/entries.ts';
-import { createStore, type Store } from '../entries/store.ts';
-import { createNeighbors } from '../neighbors/neighbors.ts';
-import type { ResolveSeed } from '../neighbors/seeds.ts';
-import { createTopology } from '../neighbors/topology.ts';
+import { createExtraTurns } from '../member/broadcast.ts';
+import { createCalls } from '../member/calls.ts';
+import { handOver } from '../member/hand-over.ts';
+import { createTopology } from '../member/membership/membership.ts';
+import { createNeighbors } from '../member/membership/neighbors.ts';
+import type { ResolveSeed } from '../member/membership/seeds.ts';
+import type { Link } from '../member/peer.ts';
+import { createReadiness } from '../member/readiness.ts';
+import { createSync, type Sync, type SyncHooks } from '../member/repair.ts';
+import { createEntries, type Entries } from '../member/store/entries.ts';
+import { createStore, type Store } from '../member/store/store.ts';
+import { createSeal, type Opened } from '../member/wire/seal.ts';
 import type { GossipNode } from '../node.ts';
 import type { OpenedStorage } from '../saved/storage.ts';
-import type { Link } from '../sealed/link.ts';
-import { createSeal, type Opened } from '../sealed/seal.ts';
-import { createSync, type Sync, type SyncHooks } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
-import { createCalls } from './calls.ts';
-import { createExtraTurns } from './extra-turns.ts';
-import { handOver } from './hand-over.ts';
 import { parsePeriod } from './period.ts';
-import { createReadiness } from './readiness.ts';
 import { startTicker } from './ticker.ts';
 
 /** Takes the turns of a node, and keeps track of which neighbors answer. */

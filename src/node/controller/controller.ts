@@ -1,4 +1,5 @@
 import { quoted } from '../../base/text/index.ts';
+import { CallError } from '../../server/call-error.ts';
 import type { HttpTransport } from '../../transport/http.ts';
 import {
   adviseOnToken,
@@ -7,12 +8,11 @@ import {
   type PlainMessage,
 } from '../../transport/transport.ts';
 import type { ClockParts, NodeClock } from '../clock/clock.ts';
-import type { Entries } from '../entries/entries.ts';
+import type { SavedState } from '../member/saved/format.ts';
+import type { Entries } from '../member/store/entries.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
-import type { SavedState } from '../saved/format.ts';
 import type { OpenedStorage } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';
-import { CallError } from './call-error.ts';
 import { type Counters, createExchanges, type Failure } from './exchanges.ts';
 
 /** Whether the caller has left, or its deadline has passed. */

@@ -3,9 +3,9 @@ import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 import { quoted } from '../../base/text/index.ts';
 import type { NodeController } from '../controller/controller.ts';
+import { type Entries, MAX_STORE_BYTES } from '../member/store/entries.ts';
+import type { Slot } from '../member/store/store.ts';
 import { throwAsStatus } from '../steps/statuses.ts';
-import { type Entries, MAX_STORE_BYTES } from './entries.ts';
-import type { Slot } from './store.ts';
 
 const MAX_PAGE_SIZE = 1000;
 /** gRPC clients accept 4 MiB by default. */

@@ -1,11 +1,6 @@
 /** Saves and restores the state of a node, so that it can outlive its process or isolate. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { quoted } from '../../base/text/index.ts';
-import type { Store } from '../entries/store.ts';
-import type { NodeStorage } from '../options.ts';
-import { createRow } from '../picker.ts';
-import type { NodeSettings } from '../settings.ts';
-import type { NodeWeights } from '../weights.ts';
 import {
   formatState,
   formatWrites,
@@ -13,8 +8,13 @@ import {
   type Saved,
   type SavedEntries,
   type SavedState,
-} from './format.ts';
-import { createSaver, type Saver } from './saver.ts';
+} from '../member/saved/format.ts';
+import { createSaver, type Saver } from '../member/saved/saver.ts';
+import type { Store } from '../member/store/store.ts';
+import type { NodeStorage } from '../options.ts';
+import { createRow } from '../picker.ts';
+import type { NodeSettings } from '../settings.ts';
+import type { NodeWeights } from '../weights.ts';
 
 /** Appended lines may take as many characters as the state before them, and at least so many. */
 const MIN_APPENDED = 64 * 1024;

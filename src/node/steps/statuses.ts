@@ -1,5 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { CallError } from '../controller/call-error.ts';
+import { CallError } from '../../server/call-error.ts';
 
 /** Throws an error of the controller again as a ConnectError, which reaches the caller with its status. */
 export function throwAsStatus(error: unknown): never {

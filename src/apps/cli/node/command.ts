@@ -4,7 +4,7 @@ import { jsonLog } from '../../../base/log.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import type { ServedNodes, ServeOptions } from '../../../node/index.ts';
-import { SAVE_DEADLINE } from '../../../node/saved/saver.ts';
+import { SAVE_DEADLINE } from '../../../node/member/saved/saver.ts';
 import { isLoopback, isOrigin, removeBrackets } from '../../../server/address.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { NodeCode } from '../../../simulator/model/setup.ts';

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withNetwork } from '../clock/network.fixture.ts';
-import { withNode, withPeer } from '../served-node.fixture.ts';
+import { withNode, withPeer } from '../../served-node.fixture.ts';
+import { withNetwork } from '../network.fixture.ts';
 
 const startPod = (network, index, more = {}) =>
   network.start(`web-${index}`, {

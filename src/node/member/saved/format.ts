@@ -5,11 +5,11 @@
  * appended. A crash can cut the last of these short, but nobody was told that it was saved.
  */
 import * as z from 'zod';
-import { inputError } from '../../base/errors/index.ts';
-import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
-import type { Log } from '../../base/log.ts';
-import { mapValues, toRecord } from '../../base/schema/record.ts';
-import type { NodeSnapshot } from '../node.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Write } from '../../../base/gen/gossip/v1/note_pb.ts';
+import type { Log } from '../../../base/log.ts';
+import { mapValues, toRecord } from '../../../base/schema/record.ts';
+import type { NodeSnapshot } from '../../node.ts';
 
 /** Version 2 adds `entries`, and version 3 the further lines. */
 const VERSION = 3;

@@ -1,8 +1,8 @@
 /** A last-writer-wins map, with a log of its writes in the order of their arrival. note.proto defines the terms. */
-import type { Head, Write } from '../../base/gen/gossip/v1/note_pb.ts';
-import { word } from '../../base/random/index.ts';
+import type { Head, Write } from '../../../base/gen/gossip/v1/note_pb.ts';
+import { word } from '../../../base/random/index.ts';
 import { type SavedEntries, toSavedWrites } from '../saved/format.ts';
-import type { Sender } from '../sealed/seal.ts';
+import type { Sender } from '../wire/seal.ts';
 
 /** Begins the keys that hold members instead of users' values. */
 export const MEMBER_PREFIX = '\0';

@@ -1,5 +1,5 @@
 /** The order and the deadline of a node's saves. */
-import type { Log } from '../../base/log.ts';
+import type { Log } from '../../../base/log.ts';
 
 /** How long callers wait for a save, in milliseconds. */
 export const SAVE_DEADLINE = 5000;

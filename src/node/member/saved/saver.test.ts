@@ -1,8 +1,8 @@
 /** A storage that hangs or fails, in virtual time. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withNetwork } from '../clock/network.fixture.ts';
-import { callJson, createStorage, errorOf } from '../cluster.fixture.ts';
+import { callJson, createStorage, errorOf } from '../../cluster.fixture.ts';
+import { withNetwork } from '../network.fixture.ts';
 
 const TOKEN = { 'gossip-token': 'secret' };
 

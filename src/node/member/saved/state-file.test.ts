@@ -15,9 +15,9 @@ import process from 'node:process';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createMemoryTransport } from '../../transport/memory.ts';
-import { callJson, createStorage, errorOf, LARGEST, testCluster } from '../cluster.fixture.ts';
-import { createService, WEB_PLATFORM } from '../service.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
+import { callJson, createStorage, errorOf, LARGEST, testCluster } from '../../cluster.fixture.ts';
+import { createService, WEB_PLATFORM } from '../../service.ts';
 
 const VERSION_3 = 'testing/data/saved-nodes/version-3.jsonl';
 

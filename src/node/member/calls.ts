@@ -2,11 +2,11 @@
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { PeerReply, PlainMessage } from '../../transport/transport.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
-import type { Calls } from '../neighbors/neighbors.ts';
 import type { GossipNode } from '../node.ts';
-import type { Link } from '../sealed/link.ts';
-import type { Sync } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
+import type { Calls } from './membership/neighbors.ts';
+import type { Link } from './peer.ts';
+import type { Sync } from './repair.ts';
 
 /** A neighbor that has failed is logged in another state at most once in this many milliseconds. */
 const FLAP_MS = 2000;

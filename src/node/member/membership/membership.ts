@@ -1,6 +1,6 @@
-import type { HttpTransport } from '../../transport/http.ts';
-import type { Store } from '../entries/store.ts';
-import type { NodeSettings } from '../settings.ts';
+import type { HttpTransport } from '../../../transport/http.ts';
+import type { NodeSettings } from '../../settings.ts';
+import type { Store } from '../store/store.ts';
 import { createGraph } from './graph.ts';
 import { createMembers } from './members.ts';
 import type { Calls, Neighbors, Topology } from './neighbors.ts';

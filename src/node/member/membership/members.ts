@@ -6,10 +6,10 @@
  * it with a new write (Das, Gupta and Motivala, "SWIM", 2002). Otherwise, each node drops it after its own wait. A drop
  * is never written, so a node that was cut off does not spread its view when it is back.
  */
-import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
-import { MEMBER_PREFIX, type Slot, type Store } from '../entries/store.ts';
-import type { Link } from '../sealed/link.ts';
-import type { NodeSettings } from '../settings.ts';
+import { type NamedAddress, parseNamedAddress } from '../../../transport/names.ts';
+import type { NodeSettings } from '../../settings.ts';
+import type { Link } from '../peer.ts';
+import { MEMBER_PREFIX, type Slot, type Store } from '../store/store.ts';
 import {
   type Calls,
   DROP_TURNS,

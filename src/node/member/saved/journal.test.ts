@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { until } from '../../server/within.fixture.ts';
-import { callJson, createStorage, errorOf, testCluster } from '../cluster.fixture.ts';
+import { until } from '../../../server/within.fixture.ts';
+import { callJson, createStorage, errorOf, testCluster } from '../../cluster.fixture.ts';
 
 const JOIN = { join: ['b:1'] };
 const readSaved = (name) => readFileSync(`testing/data/saved-nodes/${name}.json`, 'utf8');

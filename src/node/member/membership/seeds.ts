@@ -1,7 +1,7 @@
 /** The calls with which a node finds its cluster: to its seeds, and to members that it has dropped. */
-import { locate, type NamedAddress, type Seed } from '../../transport/names.ts';
-import { createLink, drawLinks, type Link } from '../sealed/link.ts';
-import type { NodeSettings } from '../settings.ts';
+import { locate, type NamedAddress, type Seed } from '../../../transport/names.ts';
+import type { NodeSettings } from '../../settings.ts';
+import { createLink, drawLinks, type Link } from '../peer.ts';
 import type { Calls, Neighbors } from './neighbors.ts';
 
 /** How many addresses a node without neighbors tries in a turn. */

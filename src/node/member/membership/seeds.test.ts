@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { timedTest } from '../../server/within.fixture.ts';
-import { TOKEN, withNetwork } from '../clock/network.fixture.ts';
-import { createNodePlatform } from '../node-platform.ts';
-import type { Platform } from '../open-node.ts';
-import type { EmbeddedNode } from '../options.ts';
-import { createService, WEB_PLATFORM } from '../service.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
+import { createNodePlatform } from '../../node-platform.ts';
+import type { Platform } from '../../open-node.ts';
+import type { EmbeddedNode } from '../../options.ts';
+import { createService, WEB_PLATFORM } from '../../service.ts';
+import { TOKEN, withNetwork } from '../network.fixture.ts';
 
 const OPTIONS = { period: '20ms', peerToken: TOKEN, log() {} };
 

@@ -5,10 +5,10 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type Note, NoteSchema } from '../../base/gen/gossip/v1/note_pb.ts';
-import { isName } from '../../base/schema/index.ts';
-import { toBase64 } from '../../base/text/base64.ts';
-import { isSealedMessage, type SealedMessage } from '../../transport/transport.ts';
+import { type Note, NoteSchema } from '../../../base/gen/gossip/v1/note_pb.ts';
+import { isName } from '../../../base/schema/index.ts';
+import { toBase64 } from '../../../base/text/base64.ts';
+import { isSealedMessage, type SealedMessage } from '../../../transport/transport.ts';
 
 const START_BYTES = 12;
 /** The start, and a counter of 48 bits. Unlike random nonces, a counter does not limit a key to 2^32 messages. */

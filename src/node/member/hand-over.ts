@@ -1,7 +1,8 @@
 /** The last calls of a node that stops. */
-import { isEntry } from '../entries/entries.ts';
-import type { Store } from '../entries/store.ts';
-import type { Link } from '../sealed/link.ts';
+
+import type { Link } from './peer.ts';
+import { isEntry } from './store/entries.ts';
+import type { Store } from './store/store.ts';
 
 /** How long a node waits only to say that it leaves, in milliseconds. A frozen neighbor must not delay each stop. */
 const GOODBYE_MS = 250;

@@ -17,11 +17,11 @@ import {
   type SealedMessage,
 } from '../../transport/transport.ts';
 import { deliver } from '../controller/exchanges.ts';
-import type { Slot, Store } from '../entries/store.ts';
 import type { NodeSettings } from '../settings.ts';
-import { createAliases } from './aliases.ts';
-import type { Link } from './link.ts';
-import type { NoteInit, Opened, Seal, Sender } from './seal.ts';
+import type { Link } from './peer.ts';
+import type { Slot, Store } from './store/store.ts';
+import { createAliases } from './wire/aliases.ts';
+import type { NoteInit, Opened, Seal, Sender } from './wire/seal.ts';
 
 /** The pages of a call grow from the first size to the second, so that a slow link gets one through in time. */
 export const FIRST_PAGE_BYTES = 64 * 1024;

@@ -1,5 +1,5 @@
 /** A neighbor that is given only by its address, such as web-1.web, goes by that address here, whatever its own name. */
-import type { Neighbor } from '../settings.ts';
+import type { Neighbor } from '../../settings.ts';
 import type { Opened } from './seal.ts';
 
 /** The own names of such neighbors. */

@@ -4,9 +4,9 @@ import { constants } from 'node:fs';
 import { open, readFile, readlink, realpath, rename, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import process from 'node:process';
-import { inputError } from '../../base/errors/index.ts';
-import type { NodeStorage } from '../options.ts';
-import type { NodeSettings } from '../settings.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import type { NodeStorage } from '../../options.ts';
+import type { NodeSettings } from '../../settings.ts';
 
 /** The entries are not encrypted. */
 const OWNER_ONLY = 0o600;

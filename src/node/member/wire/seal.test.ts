@@ -2,10 +2,10 @@ import { createDecipheriv, hkdfSync } from 'node:crypto';
 import { fromBinary } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { NoteSchema } from '../../base/gen/gossip/v1/note_pb.ts';
-import { until } from '../../server/within.fixture.ts';
-import { createMemoryTransport } from '../../transport/memory.ts';
-import { callJson, PEER_TOKEN, testCluster } from '../cluster.fixture.ts';
+import { NoteSchema } from '../../../base/gen/gossip/v1/note_pb.ts';
+import { until } from '../../../server/within.fixture.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
+import { callJson, PEER_TOKEN, testCluster } from '../../cluster.fixture.ts';
 import { createSeal } from './seal.ts';
 
 const WRITE = { key: 'k', value: 'v', stamp: 1, origin: 1, seq: 1 };

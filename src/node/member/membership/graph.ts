@@ -4,12 +4,12 @@
  *
  * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
  */
-import { throttleLog } from '../../base/log.ts';
-import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
-import { isEntry } from '../entries/entries.ts';
-import { createLink, type Link } from '../sealed/link.ts';
-import type { Opened } from '../sealed/seal.ts';
-import type { NodeSettings } from '../settings.ts';
+import { throttleLog } from '../../../base/log.ts';
+import { type NamedAddress, parseNamedAddress } from '../../../transport/names.ts';
+import type { NodeSettings } from '../../settings.ts';
+import { createLink, type Link } from '../peer.ts';
+import { isEntry } from '../store/entries.ts';
+import type { Opened } from '../wire/seal.ts';
 import {
   type Calls,
   DROP_TURNS,

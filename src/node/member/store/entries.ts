@@ -1,9 +1,9 @@
 /** The part of the store that users read and write, with its limits. */
 
-import { runCallback } from '../../base/log.ts';
-import { formatCount } from '../../base/text/index.ts';
-import { CallError } from '../controller/call-error.ts';
-import type { NodeSettings } from '../settings.ts';
+import { runCallback } from '../../../base/log.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { CallError } from '../../../server/call-error.ts';
+import type { NodeSettings } from '../../settings.ts';
 import { countBytes, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
 
 const MAX_KEY_BYTES = 1024;

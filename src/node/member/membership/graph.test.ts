@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Network, type TestOptions, withNetwork } from '../clock/network.fixture.ts';
+import { type Network, type TestOptions, withNetwork } from '../network.fixture.ts';
 
 async function startPair(network: Network, options: TestOptions = {}) {
   const a = await network.start('a', { neighbors: ['b'], ...options });

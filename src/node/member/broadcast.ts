@@ -1,8 +1,9 @@
 /** The turns with which a node passes on new entries at once. Each is tried once: periodic turns repair the rest. */
-import type { Page, Store } from '../entries/store.ts';
-import type { Topology } from '../neighbors/neighbors.ts';
-import type { Link } from '../sealed/link.ts';
-import { FIRST_PAGE_BYTES } from '../sealed/sync.ts';
+
+import type { Topology } from './membership/neighbors.ts';
+import type { Link } from './peer.ts';
+import { FIRST_PAGE_BYTES } from './repair.ts';
+import type { Page, Store } from './store/store.ts';
 
 /** The rate limit: 200 extra turns a second, and after a quiet second, as many at once. */
 const TURN_MS = 5;

@@ -4,11 +4,11 @@
  * A neighbor that rejects its token, or that has more entries for it, postpones that deadline. A node stays ready.
  */
 import { adviseOnToken } from '../../transport/transport.ts';
-import type { Topology } from '../neighbors/neighbors.ts';
-import { createLink, drawLinks, type Link } from '../sealed/link.ts';
-import type { Opened } from '../sealed/seal.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { OpenCalls } from './calls.ts';
+import type { Topology } from './membership/neighbors.ts';
+import { createLink, drawLinks, type Link } from './peer.ts';
+import type { Opened } from './wire/seal.ts';
 
 /** In milliseconds. It is long enough for two calls to a frozen neighbor. */
 const READY_DEADLINE = 10_000;

@@ -1,10 +1,10 @@
 /** The neighbors of a node that has a period. Unlike those under a runner, they come and go. */
-import { locate, type NamedAddress } from '../../transport/names.ts';
-import type { Failure } from '../controller/exchanges.ts';
-import type { Slot } from '../entries/store.ts';
-import type { GossipNode } from '../node.ts';
-import { createLink, type Link } from '../sealed/link.ts';
-import type { Opened } from '../sealed/seal.ts';
+import { locate, type NamedAddress } from '../../../transport/names.ts';
+import type { Failure } from '../../controller/exchanges.ts';
+import type { GossipNode } from '../../node.ts';
+import { createLink, type Link } from '../peer.ts';
+import type { Slot } from '../store/store.ts';
+import type { Opened } from '../wire/seal.ts';
 
 /** A cluster admits no further member beyond this many, and a node in a graph no further caller. */
 export const MAX_MEMBERS = 256;

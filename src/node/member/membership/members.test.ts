@@ -1,12 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../base/slow.fixture.ts';
-import {
-  type Network,
-  type TestNode,
-  type TestOptions,
-  withNetwork,
-} from '../clock/network.fixture.ts';
+import { slow } from '../../../base/slow.fixture.ts';
+import { type Network, type TestNode, type TestOptions, withNetwork } from '../network.fixture.ts';
 
 const JOIN = { join: ['a'] };
 

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { until } from '../../server/within.fixture.ts';
-import { callJson, errorOf, LARGEST, testCluster } from '../cluster.fixture.ts';
+import { until } from '../../../server/within.fixture.ts';
+import { callJson, errorOf, LARGEST, testCluster } from '../../cluster.fixture.ts';
 
 const YEAR_MS = 365 * 24 * 3_600_000;
 
