@@ -7,10 +7,9 @@
  * settings.ts validates those. For the nodes of a graph, ../runner/node-variables.ts computes the values.
  *
  * open-node.ts assembles a node from node.ts (its state), weights.ts, saved/, controller/ and a transport.
- * Its turns come from a runner, or from clock/ if it has a period. It then holds entries/, exchanges them in the calls of
- * sealed/, and has neighbors/ that come and go.
- * site.ts has its routes, and steps/ the handlers of a run. Two entries serve them: service.ts as a fetch handler, and
- * serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's
+ * Its turns come from a runner, or from clock/ if it has a period, which makes it a ../member of a cluster.
+ * site.ts has its routes, with handlers in steps/ and entries/. Two entries serve them: service.ts as a fetch handler,
+ * and serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's
  * programs. Callers of nodes use find.ts and client.ts.
  */
 export { readProgramOptions } from './environment.ts';

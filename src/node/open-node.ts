@@ -8,11 +8,12 @@ import type { Parameters } from '../strategies/strategy.ts';
 import { createHttpTransport, type HttpTransport, type PostExchange } from '../transport/http.ts';
 import { listAddresses } from '../transport/names.ts';
 import type { PeerListener, PeerTransport } from '../transport/transport.ts';
-import type { ClockParts, NodeClock } from './clock/clock.ts';
 import { createNodeController, type NodeController } from './controller/controller.ts';
+import { createRunnerTurns } from './controller/runner-turns.ts';
+import type { TurnParts, Turns } from './controller/turns.ts';
 import type { ResolveSeed } from './member/membership/seeds.ts';
+import type { NodeStorage } from './member/saved/saver.ts';
 import { createNode } from './node.ts';
-import type { NodeStorage } from './options.ts';
 import { openNodeStorage } from './saved/storage.ts';
 import type { NodeSettings } from './settings.ts';
 import { loadWeights, type NodeWeights } from './weights.ts';
@@ -64,11 +65,11 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
   const others = settings.transport ?? createDefaultTransport(settings, platform);
   const transport = createHttpTransport(settings, platform.postExchange, others);
   const medium = settings.stateFile ? platform.openStateFile(settings) : settings.storage;
-  const storage = medium ? await openNodeStorage(medium, settings, weights) : null;
+  const storage = medium ? await openNodeStorage(medium, settings, weights) : undefined;
   const value = storage?.value ?? settings.value;
   const node = createNode({ ...settings, value }, weights, storage?.restored?.node);
-  const createClock = await loadClock(settings, weights, platform);
-  const controller = createNodeController(node, transport, settings, storage, createClock);
+  const createTurns = await loadTurns(settings, weights, platform);
+  const controller = createNodeController({ node, transport, settings, storage }, createTurns);
   const listener = await transport.listen(name, controller.answer);
   const hash = createSha256();
   hash.update(
@@ -101,16 +102,16 @@ export async function checkStateFile({ controller, settings }: OpenedNode): Prom
   );
 }
 
-/** Only a node with a period loads its code, because hundreds of others may start at once. */
-async function loadClock(
+/** Only a node with a period loads the code of a member, because hundreds of others may start at once. */
+async function loadTurns(
   settings: NodeSettings,
   { needsMeasures }: NodeWeights,
   { resolveSeed }: Platform,
-): Promise<((parts: ClockParts) => NodeClock) | undefined> {
-  if (settings.period === undefined) return undefined;
-  const { createNodeClock } = await import('./clock/clock.ts');
+): Promise<(parts: TurnParts) => Turns> {
+  if (settings.period === undefined) return createRunnerTurns;
+  const { createClock } = await import('./clock/clock.ts');
   const resolve: ResolveSeed = (!settings.transport && resolveSeed) || (async (seed) => [seed]);
-  return (parts) => createNodeClock(parts, settings, needsMeasures, resolve);
+  return (parts) => createClock(parts, needsMeasures, resolve);
 }
 
 /** Anyone can use a peer port, so a node whose neighbors all have URLs opens one only if its settings name it. */

@@ -1,5 +1,6 @@
 import type { Measure, Strategy } from '../strategies/strategy.ts';
 import type { PeerTransport } from '../transport/transport.ts';
+import type { NodeStorage } from './member/saved/saver.ts';
 
 /** The options of a node service. Only `name` is required, with `neighbors` or `join`. */
 export interface NodeServiceOptions {
@@ -101,16 +102,6 @@ export interface NodeServiceOptions {
   readonly log?: (message: string, fields?: Readonly<Record<string, unknown>>) => void;
   /** Returns the name by which messages call an option, such as `measures.degree`. `readNodeOptions` sets it. */
   readonly nameOption?: (option: string) => string;
-}
-
-/** Keeps one text for one node. Only one instance of the node may use it at a time. */
-export interface NodeStorage {
-  /** Returns the text that was saved last, or null or undefined if there is none. It is called once, at the start. */
-  load(): string | null | undefined | Promise<string | null | undefined>;
-  /** Replaces the text. If it returns a promise, a write waits up to 5 s for it, and the next call until it settles. */
-  save(state: string): unknown;
-  /** Adds to the end of the text, in place of most calls of `save`. A crash may leave any beginning of the addition. */
-  append?(text: string): unknown;
 }
 
 /**

@@ -151,7 +151,7 @@ export async function serveNode(
     algorithm: opened.settings.algorithm,
     ...(settings.join ? { join: settings.join } : { neighbors: settings.neighbors.length }),
     seed: opened.controller.node.seed,
-    ...(settings.period && { period: settings.period }),
+    period: settings.period,
     stateFile: settings.stateFile,
   });
   return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };

@@ -50,7 +50,7 @@ export async function serveNodes(
     throw error;
   }
   // Earlier turns would slow down the start of the other nodes, and find them down.
-  for (const { controller } of nodes) controller.clock?.start();
+  for (const { controller } of nodes) controller.start();
   const stopped = Promise.all(nodes.map((node) => node.stopped));
   return { port: nodes[0].port, nodes, stopped, stop };
 }

@@ -62,14 +62,14 @@ export async function createService(
 
   function read<Result>(look: (entries: Entries) => Result): Result {
     try {
-      return look(controller.openEntries('read'));
+      return look(controller.entries);
     } catch (cause) {
       throwForProgram(cause);
     }
   }
 
   async function gossip(): Promise<void> {
-    await change<unknown>(controller.clock?.takeTurn ?? controller.gossip);
+    await change(controller.takeTurn);
   }
 
   async function stop(): Promise<void> {
@@ -82,7 +82,7 @@ export async function createService(
   }
 
   const fetch = fetchHandler(createNodeSite(opened, stop, 'anyone'));
-  controller.clock?.start();
+  controller.start();
   return {
     fetch,
     close,
@@ -90,8 +90,8 @@ export async function createService(
     gossip,
     peerPort: listener.port,
     value: controller.node.value,
-    put: (key, value) => change(() => controller.openEntries('write').put(key, value)),
-    delete: (key) => change(() => controller.openEntries('write').delete(key)),
+    put: (key, value) => change(() => controller.entries.put(key, value)),
+    delete: (key) => change(() => controller.entries.delete(key)),
     get: (key) => read((entries) => entries.find(key))?.write.value,
     entries: (prefix = '') =>
       read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),

@@ -10,7 +10,6 @@ import { isOrigin, isServiceLink } from '../server/address.ts';
 import type { Measure } from '../strategies/index.ts';
 import {
   type Contacts,
-  type NamedAddress,
   parseNamedAddress,
   parseNodeNumber,
   parseSeed,
@@ -36,15 +35,7 @@ type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
 export interface NodeSettings
   extends Omit<NodeServiceOptions, Defaulted | 'neighbors'>,
     Required<Pick<NodeServiceOptions, Defaulted>>,
-    Contacts {
-  readonly neighbors: readonly Neighbor[];
-}
-
-/** A neighbor of the settings. */
-export interface Neighbor extends NamedAddress {
-  /** Whether it is given only by its address, which then serves as its name here. */
-  readonly hasAnyName?: boolean;
-}
+    Contacts {}
 
 /**
  * Validates options, and adds their defaults.

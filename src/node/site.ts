@@ -27,7 +27,7 @@ import { listMessageLimits } from './message-limits.ts';
 import type { OpenedNode } from './open-node.ts';
 import type { NodeSettings } from './settings.ts';
 import { configureNode } from './steps/configure.ts';
-import { throwAsStatus } from './steps/statuses.ts';
+import { withStatus } from './steps/statuses.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
 /** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
@@ -81,8 +81,11 @@ export function createNodeSite(
     });
   // Even an empty list would replace the server's interceptors.
   const saving = controller.hasStorage ? { interceptors: [saveBeforeResponse] } : {};
-  // A node with a period has no run to repeat, so its reads need not wait for a storage that may hang.
-  const reading = period === undefined ? saving : {};
+  // A node with a period has no run to repeat: its reads need not wait for a storage that may hang, and its stop lasts.
+  const { reading, sized, stopGate } =
+    period === undefined
+      ? { reading: saving, sized: {}, stopGate: requestGate }
+      : { reading: {}, sized: { readMaxBytes: MAX_SEALED_BYTES }, stopGate: admitOwner };
   const findFault = () => (controller.cannotSave() ? 'cannot save its state: see its log' : null);
 
   return {
@@ -99,9 +102,11 @@ export function createNodeSite(
         router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(controller), options);
       const guarded = { requestGate: admitOwner, ...saving };
-      const sized = period === undefined ? {} : { readMaxBytes: MAX_SEALED_BYTES };
       const owned = { requestGate: admitOwner, ...reading };
-      router.rpc(Gossip.method.stopApplication, stopApplication, period ? owned : options);
+      router.rpc(Gossip.method.stopApplication, stopApplication, {
+        requestGate: stopGate,
+        ...reading,
+      });
       router.rpc(
         NodeService.method.configureNode,
         (request, { signal }) => configureNode(opened, request, () => signal.aborted),
@@ -122,7 +127,7 @@ export function createNodeSite(
     pages: {
       isServing: () => !controller.stopping.aborted,
       findFault,
-      probeReadiness: async () => controller.clock?.probeReadiness() ?? null,
+      probeReadiness: controller.checkReadiness,
       metrics: platform.formatMetrics?.(nodeMetrics(controller), { node: name }),
     },
     allowOrigins,
@@ -180,11 +185,7 @@ function implementNewsService({ offer }: NodeController): ServiceImpl<typeof New
           'value is missing: send one, as in {"value":-1}',
           Code.InvalidArgument,
         );
-      try {
-        return { value: offer(value) };
-      } catch (error) {
-        throwAsStatus(error);
-      }
+      return { value: withStatus(() => offer(value)) };
     },
   };
 }

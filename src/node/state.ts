@@ -2,6 +2,9 @@
 import type { NodeState } from '../base/gen/gossip/v1/node_pb.ts';
 import { PLANNED } from '../strategies/builtin/timetable.ts';
 
+/** The counts of `NodeState` are uint32, which a node on its own clock can outgrow. */
+export const COUNT_MODULUS = 2 ** 32;
+
 /** Returns the probability with which a node picks each of its neighbors. */
 export function pickProbabilities(neighbors: readonly { readonly weight: number }[]): number[] {
   const sum = neighbors.reduce((sum, { weight }) => sum + weight, 0);

@@ -83,7 +83,7 @@ testInTime('with a period, a reply over TCP must be sealed with PEER_TOKEN', asy
   ]) {
     await withPeer(reply, ({ port }) =>
       withNode({ ...GUARDED, NEIGHBORS: `b=127.0.0.1:${port}` }, {}, async ({ controller }) => {
-        await controller.clock.takeTurn();
+        await controller.takeTurn();
         assert.is(controller.node.value(), value);
       }),
     );

@@ -9,3 +9,7 @@ export class CallError extends Error {
     this.status = status;
   }
 }
+
+export function throwIfStopping(stopping: AbortSignal): void {
+  if (stopping.aborted) throw new CallError('the node is stopping', 'Unavailable');
+}

@@ -51,9 +51,15 @@ export function readEndpoint(text: string): Endpoint | null {
   }
 }
 
+/** A neighbor of the settings. */
+export interface Neighbor extends NamedAddress {
+  /** Whether it is given only by its address, which then serves as its name here. */
+  readonly hasAnyName?: boolean;
+}
+
 /** Whom a node knows at its start, and how they know it. */
 export interface Contacts {
-  readonly neighbors: readonly NamedAddress[];
+  readonly neighbors: readonly Neighbor[];
   readonly seeds: readonly Seed[];
   readonly advertise?: string;
 }

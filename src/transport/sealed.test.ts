@@ -151,7 +151,7 @@ for (const [scheme, portName] of [
     const a = await cluster.embed('a', through(`${scheme}127.0.0.1:${await listen(proxy)}`));
     await a.put('private key', 'private value');
     await a.close();
-    assert.is(b.controller.clock.entries.find('private key').write.value, 'private value');
+    assert.is(b.controller.entries.find('private key').write.value, 'private value');
     const decoded = wire.replace(/[\w+/]{24,}/g, (text) => `${Buffer.from(text, 'base64')}`);
     for (const secret of [PEER_TOKEN, 'private']) assert.not.match(wire + decoded, secret);
   });

@@ -29,6 +29,31 @@ export type PeerReply<Message = PeerMessage> =
   /** It is unknown whether the partner took part. */
   | { readonly kind: 'lost'; readonly reason: string };
 
+/** The number of exchanges since the node started, by outcome. */
+export interface Counters {
+  /** Exchanges that this node initiated and completed. */
+  initiated: number;
+  /** Exchanges that another node initiated and this node answered. */
+  answered: number;
+  /** Exchanges that this node initiated, but whose partner did not read the message, so nothing changed. */
+  unreachable: number;
+  /** Exchanges that this node initiated without learning whether the partner took part. */
+  lost: number;
+  /** Invalid messages from peers. */
+  refused: number;
+}
+
+/** A call to a neighbor that failed, or that another node answered. */
+export interface Failure {
+  readonly reason: string;
+  /** A time of `Date.now()`. */
+  readonly at: number;
+}
+
+export function createCounters(): Counters {
+  return { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
+}
+
 /** Carries the exchanges between node services. An exchange has no id, so a transport must never repeat one. */
 export interface PeerTransport {
   /**
@@ -80,6 +105,20 @@ export const EXCHANGE_DEADLINE = 5000;
 
 /** The most bytes of a sealed message, in any transport's form. A page and the heads take under 400 KiB of it. */
 export const MAX_SEALED_BYTES = 512 * 1024;
+
+/** Sends a message, and never rejects. A transport may be a user's, so the caller must check the reply's message. */
+export async function deliver(
+  transport: PeerTransport,
+  ...request: Parameters<PeerTransport['exchange']>
+): Promise<PeerReply<unknown>> {
+  try {
+    const reply = await transport.exchange(...request);
+    if (reply.kind === 'unreachable' || reply.kind === 'lost') return reply;
+    return { kind: 'reply', message: reply.message };
+  } catch (error) {
+    return { kind: 'lost', reason: `${error}` };
+  }
+}
 
 /** Returns the outcome of a message that a running node has refused. */
 export function refuse(reason: string): PeerReply<never> {

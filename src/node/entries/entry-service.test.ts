@@ -97,7 +97,7 @@ testCluster('answers plain JSON, and says what is wrong with it', async ({ serve
 
 testCluster('List has each key once, in pages that a gRPC client accepts', async ({ serve }) => {
   const node = await serve('a');
-  const { entries } = node.controller.clock;
+  const { entries } = node.controller;
   for (let index = 0; index < 1001; index++) entries.put(`small/${index}`, '');
   for (let index = 0; index < 20; index++) entries.put(`large/${index}`, LARGEST);
   const client = overGrpc(node);
@@ -125,7 +125,7 @@ testCluster('List has each key once, in pages that a gRPC client accepts', async
 
 testCluster('Watch drops what a slow reader has not taken, and ends it', async ({ serve }) => {
   const node = await serve('a');
-  const { entries } = node.controller.clock;
+  const { entries } = node.controller;
   const next = watch(overGrpc(node));
   assert.is(await next(), 'synced');
   for (let index = 0; index < 300; index++) entries.put('k', LARGEST);

@@ -5,44 +5,36 @@ import { quoted } from '../../base/text/index.ts';
 import type { NodeController } from '../controller/controller.ts';
 import { type Entries, MAX_STORE_BYTES } from '../member/store/entries.ts';
 import type { Slot } from '../member/store/store.ts';
-import { throwAsStatus } from '../steps/statuses.ts';
+import { withStatus } from '../steps/statuses.ts';
 
 const MAX_PAGE_SIZE = 1000;
 /** gRPC clients accept 4 MiB by default. */
 const MAX_PAGE_BYTES = 1024 * 1024;
 
 /** Returns the handlers for a node. They fail with `failed_precondition` if it has no period. */
-export function implementEntryService(
-  controller: NodeController,
-): ServiceImpl<typeof EntryService> {
-  function use<Result>(access: 'read' | 'write', act: (entries: Entries) => Result): Result {
-    try {
-      return act(controller.openEntries(access));
-    } catch (error) {
-      throwAsStatus(error);
-    }
-  }
-
+export function implementEntryService({
+  entries,
+  stopping,
+}: NodeController): ServiceImpl<typeof EntryService> {
   return {
     put({ key, value }) {
-      use('write', (entries) => entries.put(key, value!));
+      withStatus(() => entries.put(key, value!));
       return {};
     },
     delete({ key }) {
-      use('write', (entries) => entries.delete(key));
+      withStatus(() => entries.delete(key));
       return {};
     },
     get({ key }) {
-      const value = use('read', (entries) => entries.find(key))?.write.value;
+      const value = withStatus(() => entries.find(key))?.write.value;
       if (value !== undefined) return { key, value };
       throw new ConnectError(`this node has no entry ${quoted(key)}`, Code.NotFound);
     },
     list: ({ prefix, pageSize, pageToken }) =>
-      use('read', (entries) => takePage(entries.list(prefix, pageToken), pageSize)),
-    watch: ({ prefix }, { signal }) =>
-      use('read', (entries) => watch(entries, prefix, signal, controller.stopping)),
+      withStatus(() => takePage(entries.list(prefix, pageToken), pageSize)),
+    watch: ({ prefix }, { signal }) => watch(entries, prefix, signal, stopping),
     inspectEntry({ key }) {
-      const slot = use('read', (entries) => entries.find(key));
+      const slot = withStatus(() => entries.find(key));
       return { stamp: slot?.write.stamp, arrivedAtMs: slot?.arrivedAt };
     },
   };
@@ -63,7 +55,7 @@ function takePage(slots: Iterable<Slot>, pageSize: number) {
 
 async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopping: AbortSignal) {
   /** The slots that are being sent, and those that follow. */
-  let batch = [...entries.list(prefix)];
+  let batch = withStatus(() => [...entries.list(prefix)]);
   const changes: Slot[] = [];
   /** The bytes of the changes that the caller has not taken. */
   let lag = 0;

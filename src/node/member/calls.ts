@@ -1,111 +1,119 @@
-/** The open calls of a node that has a period, and their outcomes. */
+/**
+ * The calls of a member. One opens with the hash of the store, the payload, and perhaps writes to broadcast. Unless it
+ * is a broadcast, it goes on to repair if the hashes differ.
+ */
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
-import type { PeerReply, PlainMessage } from '../../transport/transport.ts';
-import type { Exchanges } from '../controller/exchanges.ts';
-import type { GossipNode } from '../node.ts';
-import type { NodeSettings } from '../settings.ts';
-import type { Calls } from './membership/neighbors.ts';
-import type { Link } from './peer.ts';
-import type { Sync } from './repair.ts';
+import { type Counters, createCounters, type PeerReply } from '../../transport/transport.ts';
+import type { Neighbors } from './membership/neighbors.ts';
+import type { Peer } from './peer.ts';
+import type { Repair } from './repair.ts';
+import type { Payload } from './settings.ts';
+import type { Store } from './store/store.ts';
+import type { NoteInit, Opened } from './wire/seal.ts';
+import type { Wire } from './wire/wire.ts';
 
-/** A neighbor that has failed is logged in another state at most once in this many milliseconds. */
-const FLAP_MS = 2000;
+type Outcome = PeerReply<Opened>;
 
-/** One that refuses is up, but has another token or another name. */
-type NeighborState = 'answers' | 'silent' | 'refuses';
-
-/** Makes the calls of a node. */
-export interface OpenCalls extends Calls {
-  /** As in `Calls`. With news, it only passes them on, and repairs nothing. */
-  toNeighbor(link: Link, news?: Write[]): Promise<void>;
-  /** Repairs the entries. It leaves the value out, which only turns may spread. */
-  toCatchUp(link: Link): Promise<unknown>;
-  isOpen(link: Link): boolean;
-  /** When each neighbor last answered a call, as a time of `Date.now()`. */
-  readonly answeredAt: WeakMap<Link, number>;
-  /** Abandons the open calls, and makes no more. */
-  stop(): void;
+/** Once the member is stopping, its open calls are abandoned, and only `toLeave` makes one. */
+export interface Calls {
+  readonly counters: Counters;
+  /** Calls a neighbor, unless a call to it is open. With writes, it is a broadcast. */
+  toNeighbor(peer: Peer, writes?: Write[]): Promise<void>;
+  /** Calls another node. Resolves to the reason if that fails before this member stops, and otherwise to null. */
+  toStranger(peer: Peer): Promise<string | null>;
+  /** Leaves the payload out, which only turns may spread. */
+  toCatchUp(peer: Peer): Promise<unknown>;
+  toLeave(peer: Peer, signal: AbortSignal): Promise<Outcome>;
+  isOpen(peer: Peer): boolean;
+  /** Adds a listener for each call that ends before the member stops. */
+  onEnd(listener: (peer: Peer, outcome: Outcome) => void): void;
+  /** Takes the payload of a request, and returns that of the reply. */
+  respond(request: Opened): NoteInit;
 }
 
-/**
- * Creates them.
- *
- * @param links the current neighbors
- * @param onEnd is called after each call
- */
+interface CallParts {
+  readonly store: Store;
+  readonly wire: Wire;
+  readonly repair: Repair;
+  readonly neighbors: Neighbors;
+  readonly stopping: AbortSignal;
+  readonly payload?: Payload;
+}
+
+/** @param contact returns `Note.contact` */
 export function createCalls(
-  node: GossipNode,
-  { exchangeWith, failures }: Exchanges,
-  links: ReadonlyMap<string, Link>,
-  call: Sync['call'],
-  onEnd: () => void,
-  { log }: NodeSettings,
-): OpenCalls {
-  const open = new Map<Link, AbortController>();
-  const answeredAt = new WeakMap<Link, number>();
-  /** What the log last said of each neighbor, and until when it reports only a new silence. */
-  const logged = new WeakMap<Link, { readonly state: NeighborState; readonly heldUntil: number }>();
-  let isStopped = false;
+  { store, wire, repair, neighbors, stopping, payload }: CallParts,
+  contact?: () => string | undefined,
+): Calls {
+  const counters = createCounters();
+  const open = new Map<Peer, AbortController>();
+  const listeners: Parameters<Calls['onEnd']>[0][] = [];
 
-  function logChange(link: Link, reply: PeerReply): void {
-    const { state: before = 'answers', heldUntil = 0 } = logged.get(link) ?? {};
-    const state = classify(reply);
-    const now = performance.now();
-    const wasFailing = before !== 'answers';
-    if (state === before || (wasFailing && now < heldUntil)) return;
-    logged.set(link, { state, heldUntil: wasFailing ? now + FLAP_MS : heldUntil });
-    if (reply.kind === 'reply') log('a neighbor answers again', { partner: link.name });
-    else log('a neighbor does not answer', { partner: link.name, reason: reply.reason });
-  }
-
-  async function carry(...request: Parameters<Sync['call']>): Promise<PeerReply<PlainMessage>> {
-    const reply = await call(...request);
+  /** Resolves to the first reply. */
+  async function call(peer: Peer, fields: NoteInit, signal: AbortSignal): Promise<Outcome> {
+    const compares = fields.writes === undefined;
+    const position = store.position();
+    const hash = store.hash();
+    const reply = await wire.send(peer, { ...fields, compares, contact: contact?.() }, signal);
     if (reply.kind !== 'reply') return reply;
-    const { value } = reply.message.note;
-    if (value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
-    return { kind: 'reply', message: { name: request[0].name, value } };
+    const { note } = reply.message;
+    if (note.hash === hash) repair.skip(peer, { pulled: note.position, pushed: position });
+    // A repair names the callee's start, which shows that a leave is no replay.
+    const repairs = stopping.aborted ? !note.leaving : compares && note.hash !== hash;
+    return repairs ? repair.run(peer, reply.message, signal) : reply;
   }
 
-  async function whileOpen<Result>(link: Link, make: (signal: AbortSignal) => Promise<Result>) {
+  async function whileOpen(peer: Peer, make: (signal: AbortSignal) => Promise<Outcome>) {
     const abort = new AbortController();
-    open.set(link, abort);
-    const result = await make(abort.signal);
-    open.delete(link);
-    if (!isStopped) onEnd();
-    return result;
+    open.set(peer, abort);
+    const outcome = await make(abort.signal);
+    open.delete(peer);
+    if (!stopping.aborted) for (const listener of listeners) listener(peer, outcome);
+    return outcome;
   }
 
+  function takePayload(partner: string, outcome: Outcome, sent?: number): Outcome {
+    if (outcome.kind !== 'reply' || payload === undefined) return outcome;
+    const { value } = outcome.message.note;
+    if (value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
+    payload.meet(partner, value, sent);
+    return outcome;
+  }
+
+  async function exchange(peer: Peer, signal: AbortSignal, writes?: Write[]): Promise<Outcome> {
+    const value = payload?.value();
+    const reply = await call(peer, { value, writes }, signal);
+    if (signal.aborted) return reply;
+    const outcome = takePayload(peer.name, reply, value);
+    counters[outcome.kind === 'reply' ? 'initiated' : outcome.kind]++;
+    neighbors.report(peer, outcome);
+    return outcome;
+  }
+
+  stopping.addEventListener('abort', () => {
+    for (const abort of open.values()) abort.abort();
+  });
   return {
-    answeredAt,
-    isOpen: (link) => open.has(link),
-    async toNeighbor(link, news) {
-      if (open.has(link) || isStopped) return;
-      const partner = link.name;
-      const reply = await whileOpen(link, (signal) =>
-        exchangeWith(partner, ({ value }) => carry(link, value, signal, news), signal),
-      );
-      // It may have left or moved in the meantime.
-      if (links.get(partner) !== link) return void failures.delete(partner);
-      if (isStopped) return;
-      if (reply.kind === 'reply') answeredAt.set(link, Date.now());
-      else node.miss(partner);
-      logChange(link, reply);
+    counters,
+    async toNeighbor(peer, writes) {
+      if (open.has(peer) || stopping.aborted) return;
+      await whileOpen(peer, (signal) => exchange(peer, signal, writes));
     },
-    toCatchUp: async (link) =>
-      isStopped || whileOpen(link, (signal) => call(link, undefined, signal)),
-    async toStranger(link) {
-      if (isStopped) return null;
-      const reply = await whileOpen(link, (signal) => call(link, node.value(), signal));
-      return reply.kind === 'reply' || isStopped ? null : reply.reason;
+    async toStranger(peer) {
+      if (stopping.aborted) return null;
+      const value = payload?.value();
+      const outcome = await whileOpen(peer, (signal) => call(peer, { value }, signal));
+      return outcome.kind === 'reply' || stopping.aborted ? null : outcome.reason;
     },
-    stop() {
-      isStopped = true;
-      for (const abort of open.values()) abort.abort();
+    toCatchUp: async (peer) =>
+      stopping.aborted || whileOpen(peer, (signal) => call(peer, {}, signal)),
+    toLeave: (peer, signal) => call(peer, { value: payload?.value() }, signal),
+    isOpen: (peer) => open.has(peer),
+    onEnd: (listener) => void listeners.push(listener),
+    respond({ sender, note }) {
+      if (note.value === undefined || note.repair !== undefined) return {};
+      counters.answered++;
+      return { value: payload?.meet(sender.name, note.value) };
     },
   };
-}
-
-function classify(reply: PeerReply): NeighborState {
-  if (reply.kind === 'reply') return 'answers';
-  return reply.kind === 'unreachable' && reply.isRefused ? 'refuses' : 'silent';
 }

@@ -1,45 +1,38 @@
 /**
- * Whether a node that has a period should get clients' calls yet. It is ready once it has caught up with a neighbor that
+ * Whether a member should get clients' calls yet. It is ready once it has caught up with a neighbor that
  * is ready. If all start at once, none is, so it is also ready once it has looked for one in vain, after a deadline.
- * A neighbor that rejects its token, or that has more entries for it, postpones that deadline. A node stays ready.
+ * A neighbor that rejects its token, or that has more entries for it, postpones that deadline. A member stays ready.
  */
 import { adviseOnToken } from '../../transport/transport.ts';
-import type { NodeSettings } from '../settings.ts';
-import type { OpenCalls } from './calls.ts';
-import type { Topology } from './membership/neighbors.ts';
-import { createLink, drawLinks, type Link } from './peer.ts';
-import type { Opened } from './wire/seal.ts';
+import type { Membership } from './membership/membership.ts';
+import type { Parts } from './parts.ts';
+import { createPeer, drawPeers, type Peer } from './peer.ts';
+import type { MemberSettings } from './settings.ts';
 
 /** In milliseconds. It is long enough for two calls to a frozen neighbor. */
 const READY_DEADLINE = 10_000;
 /** How many neighbors one search calls. */
 const MAX_CALLS = 8;
-/** The shortest time between two searches, and the longest that a probe waits for one, in milliseconds. */
+/** The shortest time between two searches, and the longest that a check waits for one, in milliseconds. */
 const SEARCH_MS = 500;
 
-/** The readiness of one start of a node. */
 export interface Readiness {
   isReady(): boolean;
-  /** Searches for a ready neighbor if the node needs one. Resolves to why it is not ready, or to null if it is. */
-  probe(): Promise<string | null>;
-  /** Searches if the deadline has passed, so that a node that nobody probes gets ready too. */
+  /** Searches for a ready neighbor if the member needs one. Resolves to why it is not ready, or to null if it is. */
+  check(): Promise<string | null>;
+  /** Searches if the deadline has passed, so that a member that nobody checks gets ready too. */
   takeTurn(): Promise<void> | undefined;
-  /** @param hasCaughtUp whether this node now has all that the sender had */
-  onReply(reply: Opened, hasCaughtUp: boolean): void;
-  onRefusal(): void;
 }
 
-/** Creates it. `links` are the current neighbors. */
 export function createReadiness(
-  links: ReadonlyMap<string, Link>,
-  { answeredAt, toCatchUp }: OpenCalls,
-  { listSeeds }: Topology,
-  { nameOption }: NodeSettings,
+  { wire, neighbors: { peers, answeredAt }, calls }: Parts,
+  { listSeeds }: Membership,
+  { nameOption }: MemberSettings,
 ): Readiness {
   let problem: string | null = 'looking for a ready neighbor';
   let deadline = performance.now() + READY_DEADLINE;
   let nextSearchAt = 0;
-  /** Resolves when probes should wait no longer for the latest search. */
+  /** Resolves when checks should wait no longer for the latest search. */
   let waited: PromiseWithResolvers<void> | undefined;
 
   function becomeReady(): void {
@@ -57,10 +50,10 @@ export function createReadiness(
     return problem !== null && performance.now() >= nextSearchAt;
   }
 
-  /** A neighbor that has answered lately has shown whether it is ready. New links leave the others free for turns. */
-  async function listLinks(): Promise<Link[]> {
-    const isUnheard = (link: Link) => Date.now() - (answeredAt.get(link) ?? 0) >= READY_DEADLINE;
-    return [...links.values().filter(isUnheard).map(createLink), ...(await listSeeds())];
+  /** A neighbor that has answered lately has shown whether it is ready. A new peer leaves it free for turns. */
+  async function listPeers(): Promise<Peer[]> {
+    const isUnheard = ({ name }: Peer) => Date.now() - (answeredAt(name) ?? 0) >= READY_DEADLINE;
+    return [...peers.values().filter(isUnheard).map(createPeer), ...(await listSeeds())];
   }
 
   async function search(): Promise<void> {
@@ -68,25 +61,25 @@ export function createReadiness(
     waited = Promise.withResolvers();
     const timer = setTimeout(waited.resolve, SEARCH_MS);
     nextSearchAt = Infinity;
-    await Promise.all(drawLinks(await listLinks(), MAX_CALLS).map(toCatchUp));
+    await Promise.all(drawPeers(await listPeers(), MAX_CALLS).map(calls.toCatchUp));
     nextSearchAt = begin + SEARCH_MS;
     if (performance.now() >= deadline) becomeReady();
     clearTimeout(timer);
     waited.resolve();
   }
 
+  wire.onReply(({ note, hasCaughtUp }) => {
+    if (hasCaughtUp && !note.starting) becomeReady();
+    else if (!hasCaughtUp && (!note.starting || note.writes.length > 0)) postpone('catching up');
+  });
+  wire.onRefusal(() => postpone(`a neighbor rejects this node: ${adviseOnToken(nameOption)}`));
   return {
     isReady: () => problem === null,
-    async probe() {
+    async check() {
       if (isSearchDue()) void search();
       await waited?.promise;
       return problem;
     },
     takeTurn: () => (isSearchDue() && performance.now() >= deadline ? search() : undefined),
-    onReply({ note }, hasCaughtUp) {
-      if (hasCaughtUp && !note.starting) becomeReady();
-      else if (!hasCaughtUp && (!note.starting || note.writes.length > 0)) postpone('catching up');
-    },
-    onRefusal: () => postpone(`a neighbor rejects this node: ${adviseOnToken(nameOption)}`),
   };
 }

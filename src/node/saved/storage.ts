@@ -1,23 +1,17 @@
 /** Saves and restores the state of a node, so that it can outlive its process or isolate. */
+import type * as z from 'zod';
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import type { Log } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
-import {
-  formatState,
-  formatWrites,
-  parseSaved,
-  type Saved,
-  type SavedEntries,
-  type SavedState,
-} from '../member/saved/format.ts';
-import { createSaver, type Saver } from '../member/saved/saver.ts';
-import type { Store } from '../member/store/store.ts';
-import type { NodeStorage } from '../options.ts';
+import { formatState, parseSaved, type Saved } from '../member/saved/format.ts';
+import type { MemberStorage } from '../member/saved/journal.ts';
+import { createSaver, type NodeStorage, type Saver } from '../member/saved/saver.ts';
 import { createRow } from '../picker.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeWeights } from '../weights.ts';
+import { SAVED_NODE, type SavedState, toSavedState } from './format.ts';
 
-/** Appended lines may take as many characters as the state before them, and at least so many. */
-const MIN_APPENDED = 64 * 1024;
+type SavedNode = Saved<z.output<typeof SAVED_NODE>>;
 
 /** What a node gets from its storage. */
 interface Restored {
@@ -27,16 +21,12 @@ interface Restored {
   readonly value?: number;
 }
 
-/** The storage of one node. */
-export interface OpenedStorage extends Restored {
-  /** The saved entries. They outlast any change of settings, so a node without a period saves them again. */
-  readonly entries?: SavedEntries;
-  /**
-   * Returns what saves the node from now on.
-   *
-   * @param store that of a node with a period, for which only it and the value are worth a save, and not each turn
-   */
-  connect(read: () => SavedState, value: () => number, store?: Store): Saver;
+/** The saved entries outlast any change of settings, so a node without a period saves them again. */
+export interface OpenedStorage extends Restored, Omit<MemberStorage, 'readOwner'> {
+  /** The text that was loaded. */
+  readonly text: string | null;
+  /** Returns the node's fields of the text. */
+  toFields(state: SavedState): object;
 }
 
 /**
@@ -45,56 +35,42 @@ export interface OpenedStorage extends Restored {
  * @throws GossipError `failed` if the storage fails, and `input` if it holds anything but this node's state
  */
 export async function openNodeStorage(
-  storage: NodeStorage,
+  medium: NodeStorage,
   settings: NodeSettings,
   weights: NodeWeights,
 ): Promise<OpenedStorage> {
   const { name, stateFile, log } = settings;
   const owner = { name, settings: describeSettings(settings, weights) };
-  const text = await load(storage);
-  const saved = text === null ? undefined : parseSaved(text, namePlace(settings), log);
+  const text = await load(medium);
+  const saved = text === null ? undefined : parseSaved(text, SAVED_NODE, namePlace(settings), log);
   if (saved === null) throw createInvalidError(settings);
   const { restored, value } = saved ? restore(saved, settings, weights) : ({} as Restored);
-  /** What the storage holds, if that is known. Only a node without a period compares it. */
-  let stored = settings.period === undefined ? text : null;
-
-  const connect: OpenedStorage['connect'] = (read, value, store) => {
-    /** What the storage has, and how many more characters it may get. Null if that is unknown, as after a failure. */
-    let end: { readonly value: number; position: number; room: number } | null = null;
-
-    async function replace(): Promise<void> {
-      const text = formatState(owner, read());
-      if (text === stored) return;
-      const room = Math.max(text.length, MIN_APPENDED);
-      const written = store ? { value: value(), position: store.position(), room } : null;
-      stored = null;
-      await storage.save(text);
-      stored = store ? null : text;
-      end = written;
-    }
-
-    async function write(): Promise<void> {
-      const before = end;
-      end = null;
-      if (storage.append === undefined || before?.value !== value()) return replace();
-      const { writes, through } = store!.read(before.position, before.room, () => true);
-      const line = formatWrites(writes);
-      if (through < store!.position() || line.length > before.room) return replace();
-      try {
-        await storage.append(line);
-      } catch {
-        // The text may be gone, or end in a part of the line. If the storage is broken, this fails too.
-        return replace();
-      }
-      end = { ...before, position: through, room: before.room - line.length };
-    }
-
-    const revision = () => (store ? `${value()} ${store.position()}` : null);
+  return {
+    medium,
+    text,
+    restored,
+    value,
+    entries: saved?.entries,
     // The first save of a file shows whether it can be written.
-    return createSaver(write, revision, restored !== undefined && stateFile === undefined, log);
+    isCurrent: restored !== undefined && stateFile === undefined,
+    toFields: (state) => ({ ...owner, ...toSavedState(state) }),
   };
+}
 
-  return { restored, value, entries: saved?.entries, connect };
+/** Returns the saver of a node under a runner, which replaces the text after any change. */
+export function createRunSaver(storage: OpenedStorage, read: () => SavedState, log: Log): Saver {
+  /** What the medium holds, if that is known. */
+  let stored = storage.text;
+
+  async function write(): Promise<void> {
+    const text = formatState(storage.toFields(read()), storage.entries);
+    if (text === stored) return;
+    stored = null;
+    await storage.medium.save(text);
+    stored = text;
+  }
+
+  return createSaver(write, () => null, false, log);
 }
 
 async function load(storage: NodeStorage): Promise<string | null> {
@@ -139,7 +115,7 @@ function listLearned(
   return Object.entries(state).map(([name, { length }]) => [name, length]);
 }
 
-function restore(saved: Saved, settings: NodeSettings, weights: NodeWeights): Restored {
+function restore(saved: SavedNode, settings: NodeSettings, weights: NodeWeights): Restored {
   const { name, period, nameOption, log } = settings;
   if (saved.name !== name)
     throw inputError(
@@ -162,7 +138,7 @@ function restore(saved: Saved, settings: NodeSettings, weights: NodeWeights): Re
   return { value: Math.min(saved.node.changes.at(-1)![1], settings.value ?? Infinity) };
 }
 
-function checkState(saved: Saved, settings: NodeSettings, weights: NodeWeights): SavedState {
+function checkState(saved: SavedNode, settings: NodeSettings, weights: NodeWeights): SavedState {
   const { neighbors } = settings;
   const { node, problem } = saved;
   // A node whose neighbors have changed saves nothing about them.

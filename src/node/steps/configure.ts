@@ -1,6 +1,6 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { ConfigureNodeRequest } from '../../base/gen/gossip/v1/node_pb.ts';
-import type { IsAbandoned } from '../controller/controller.ts';
+import type { IsAbandoned } from '../controller/turns.ts';
 import type { OpenedNode } from '../open-node.ts';
 import { findProblems } from '../settings.ts';
 import { throwAsStatus } from './statuses.ts';

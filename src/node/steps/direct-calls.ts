@@ -30,7 +30,7 @@ import {
   toFrame,
 } from '../../server/http/native-grpc.ts';
 import { readTimeout } from '../../server/http/timeout.ts';
-import type { IsAbandoned } from '../controller/controller.ts';
+import type { IsAbandoned } from '../controller/turns.ts';
 import type { OpenedNode } from '../open-node.ts';
 import { configureNode } from './configure.ts';
 import { STEP_METHODS, takeStep, takeStreamedStep } from './steps.ts';

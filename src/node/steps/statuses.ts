@@ -5,3 +5,12 @@ import { CallError } from '../../server/call-error.ts';
 export function throwAsStatus(error: unknown): never {
   throw error instanceof CallError ? new ConnectError(error.message, Code[error.status]) : error;
 }
+
+/** Runs a synchronous action, and throws its errors with `throwAsStatus`. */
+export function withStatus<Result>(act: () => Result): Result {
+  try {
+    return act();
+  } catch (error) {
+    throwAsStatus(error);
+  }
+}

@@ -10,8 +10,9 @@ import {
   type TakeStepsResponseSchema,
 } from '../../base/gen/gossip/v1/node_pb.ts';
 import { PROTOCOL } from '../../server/protocol.ts';
-import type { IsAbandoned } from '../controller/controller.ts';
+import type { IsAbandoned } from '../controller/turns.ts';
 import type { OpenedNode } from '../open-node.ts';
+import { COUNT_MODULUS } from '../state.ts';
 import { throwAsStatus } from './statuses.ts';
 
 /** The unary method of each step. All have an empty request. */
@@ -24,8 +25,6 @@ export const STEP_METHODS: ReadonlyMap<DescMethodUnary, Step> = new Map<DescMeth
 
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
-/** The counts of `NodeState` are uint32, which a node on its own clock can outgrow. */
-const COUNT_MODULUS = 2 ** 32;
 
 /** Takes a step, and returns its response, which has the fields of the unary one. Throws ConnectError. */
 export async function takeStep(
@@ -109,7 +108,7 @@ function inspectNode({
   settingsHash,
   learningHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
-  const { node, clock, failures } = controller;
+  const { node, failures } = controller;
   const { name, algorithm, seed } = settings;
   const weights = node.weights();
   const pick = node.lastPick();
@@ -125,7 +124,7 @@ function inspectNode({
       name: neighbor,
       weight: weights[slot],
       strategyWeight: weights.ofStrategy?.[slot],
-      answeredAtMs: clock?.answeredAt(neighbor),
+      answeredAtMs: controller.answeredAt?.(neighbor),
       problem: failures.get(neighbor)?.reason,
       failedAtMs: failures.get(neighbor)?.at,
     })),
@@ -141,19 +140,6 @@ function inspectNode({
     lastPick: pick && { ...pick, weights: [...(pick.weights.ofStrategy ?? pick.weights)] },
     numericId: settings.numbers?.[0],
     learningHash,
-    ...(clock && {
-      clock: {
-        periodMs: clock.period ?? undefined,
-        missedTurns: clock.turns.missed % COUNT_MODULUS,
-        changedAtMs: node.changedAt(),
-        strategyProblem: node.failure() || undefined,
-        extraTurns: clock.turns.extra % COUNT_MODULUS,
-        entries: clock.entries.counts.values,
-        tombstones: clock.entries.counts.tombstones,
-        entryBytes: clock.entries.counts.bytes,
-        writes: clock.store.position() % COUNT_MODULUS,
-        members: settings.join && node.neighbors().length + 1,
-      },
-    }),
+    clock: controller.inspectClock?.(),
   };
 }

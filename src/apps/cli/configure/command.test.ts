@@ -413,7 +413,7 @@ needs(
       const { stdout } = await promisify(exec)(curl, { shell: 'bash' });
       const news = Math.min(...starts) - 1;
       assert.is(stdout, `{"value":${news}}\n`);
-      for (const { controller } of nodes) controller.clock.start();
+      for (const { controller } of nodes) controller.start();
       const hasSpread = () => nodes.every(({ controller }) => controller.node.value() === news);
       await within('the news spreads', until(hasSpread));
     } finally {

@@ -200,9 +200,9 @@ timedTest(
     const a = await serveNode({ ...options, ...shared }, '127.0.0.1');
     const b = await serveNode({ name: 'b', neighbors: ['a'], value: 3, ...shared }, '127.0.0.1');
     try {
-      const { clock, failures } = a.controller;
-      while (!clock.answeredAt('b') || !failures.has('c')) await clock.takeTurn();
-      clock.entries.put('color', 'blue');
+      const { answeredAt, failures, takeTurn, entries } = a.controller;
+      while (!answeredAt('b') || !failures.has('c')) await takeTurn();
+      entries.put('color', 'blue');
       const { stdout } = await gossip('inspect', `127.0.0.1:${a.port}`);
       assert.match(stdout, /^period 3600s; \d+ turns taken, 0 missed, \d+ extra\nvalue 3 since /m);
       assert.match(stdout, /^1 entry, 0 tombstones; its store holds 49 bytes$/m);

@@ -3,7 +3,7 @@ import { hostMetrics } from '../../../hosts/server/metrics.ts';
 import { createTcp } from '../../../hosts/transport/index.ts';
 import { createMetrics } from '../../../kubernetes/operator/monitoring/metrics.ts';
 import { createProgressTracker, runnerMetrics } from '../../../kubernetes/runner-pod/progress.ts';
-import type { NodeController } from '../../../node/controller/controller.ts';
+import { memberMetrics } from '../../../node/clock/metrics.ts';
 import { nodeMetrics } from '../../../node/controller/metrics.ts';
 import { metricsText } from '../../../server/telemetry/metrics.ts';
 import { serverMetrics } from '../../web-ui/server/calls.ts';
@@ -27,16 +27,13 @@ export async function scrapes(): Promise<Record<string, string>> {
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
   const node = { value: () => 0, participations: () => 0, neighbors: () => [] };
-  const clock = {
-    turns: { taken: 1 },
+  const member = {
     entries: { counts: { values: 0, tombstones: 0, bytes: 0 } },
-  };
-  const published = nodeMetrics({
-    node,
-    clock,
     failures: new Map(),
-    counters: { initiated: 1 },
-  } as unknown as NodeController);
+    countBroadcasts: () => 0,
+  };
+  const metrics = memberMetrics(member, node, { taken: 1, missed: 0 });
+  const published = nodeMetrics({ node, metrics, counters: { initiated: 1 } });
   return {
     operator: await operator.text(),
     page: await metricsText(page)(),

@@ -152,7 +152,7 @@ async function serve(
   let code: number;
   try {
     const node = await start(flags, signal);
-    const hasClock = node.nodes?.some(({ controller }) => controller.clock);
+    const hasClock = node.nodes?.some(({ controller }) => controller.inspectClock);
     // The last save follows the hand-over.
     if (hasClock) extend(HAND_OVER_DEADLINE_MS + SAVE_DEADLINE);
     if (flags.withParent) {

@@ -127,7 +127,7 @@ test('follows news that another caller offers while nobody watches', () =>
   withPair({ token: UI_TOKEN }, async ({ client, view, nodes: [a, b] }) => {
     await client.sendNews({ node: 'a' }, showing(UI_TOKEN));
     a.controller.offer(-3);
-    await a.controller.clock.takeTurn();
+    await a.controller.takeTurn();
     const { spread } = await view(({ spread }) => spread?.subject.value === -3 && spread.isOver);
     const times = [a, b].map(({ controller }) => controller.node.changedAt());
     assert.equal([spread.subject.value, spread.delaysMs], [-3, [0, times[1] - times[0]]]);
@@ -145,7 +145,7 @@ test('without a token of its own, the server shows and puts no entries', () =>
 
 test('the right to send news lets a visitor list entries, but not put one', () =>
   withPair({ token: UI_TOKEN }, async ({ client, nodes }) => {
-    const { entries } = nodes[0].controller.clock;
+    const { entries } = nodes[0].controller;
     for (let key = 100; key < 151; key++) entries.put(`${key}`, 'v');
     const list = (prefix) => client.listEntries({ node: 'a', prefix }, showing(UI_TOKEN));
     const all = await list('');
@@ -165,7 +165,7 @@ test('follows a put of the largest value, and passes on why a node refuses one',
     const put = (key, value) => client.putEntry({ node: 'b', key, value }, showing(UI_TOKEN));
     await put('色', '"'.repeat(65_536));
     const { spread } = await view(({ spread }) => spread?.isOver);
-    const slots = nodes.map(({ controller }) => controller.clock.entries.find('色'));
+    const slots = nodes.map(({ controller }) => controller.entries.find('色'));
     assert.equal(spread.subject, { case: 'key', value: '色' });
     assert.equal(
       spread.arrivedAtMs,

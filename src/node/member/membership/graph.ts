@@ -6,40 +6,24 @@
  */
 import { throttleLog } from '../../../base/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../../transport/names.ts';
-import type { NodeSettings } from '../../settings.ts';
-import { createLink, type Link } from '../peer.ts';
+import type { Parts } from '../parts.ts';
+import { createPeer, type Peer } from '../peer.ts';
+import type { MemberSettings, PartnerChoice } from '../settings.ts';
 import { isEntry } from '../store/entries.ts';
 import type { Opened } from '../wire/seal.ts';
-import {
-  type Calls,
-  DROP_TURNS,
-  MAX_MEMBERS,
-  type Neighbors,
-  RECALL_TURNS,
-  type Topology,
-} from './neighbors.ts';
+import { DROP_TURNS, MAX_MEMBERS, type Membership, RECONNECT_TURNS } from './membership.ts';
 
-/**
- * Creates the topology of a graph.
- *
- * @param contact returns this node as others would list it
- * @param origin that of this node
- * @param needsMeasures whether the strategy reads a number for each neighbor, which a caller does not bring
- */
 export function createGraph(
-  { links, failures, add, remove }: Neighbors,
-  calls: Calls,
-  contact: () => string | undefined,
-  origin: number,
-  needsMeasures: boolean,
-  { neighbors, peerToken, algorithm, nameOption, log }: NodeSettings,
-): Topology {
+  { wire, neighbors: { peers, failures, add, remove }, calls }: Parts,
+  { adviceOnCallers }: PartnerChoice,
+  { neighbors, peerToken, nameOption, log }: MemberSettings,
+): Membership {
   const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
   /** Those to call back in the next turn. */
   const callers = new Map<string, NamedAddress>();
   /** The neighbors of the settings that have left, and will not call. */
   const awaited = new Map<string, NamedAddress>();
-  const silentTurns = new WeakMap<Link, number>();
+  const silentTurns = new WeakMap<Peer, number>();
   const logThrottled = throttleLog(log);
   let turn = 0;
   let greeting: 'needless' | 'due' | 'done' = 'needless';
@@ -47,19 +31,18 @@ export function createGraph(
   /** Returns why a caller that the settings lack cannot become a neighbor, or null if it can. */
   function findObstacle(): string | null {
     if (peerToken === undefined) return `to call it too, give both a ${nameOption('peerToken')}`;
-    if (needsMeasures)
-      return `${algorithm} needs measures of each neighbor, so list it there, or use a strategy that needs none: default, overdue or untold`;
-    const isFull = links.size + callers.size >= MAX_MEMBERS;
+    if (adviceOnCallers !== undefined) return adviceOnCallers;
+    const isFull = peers.size + callers.size >= MAX_MEMBERS;
     return isFull ? `this node already has ${MAX_MEMBERS} neighbors` : null;
   }
 
   function noteLeave({ sender, note }: Opened): void {
     const { name } = sender;
-    const link = links.get(name);
-    if (link === undefined) return;
+    const peer = peers.get(name);
+    if (peer === undefined) return;
     // A leave may be a replay. It counts if the start that answered last sent it, or else if it is for this start.
-    const isCurrent =
-      link.origin === undefined ? note.repair?.origin === origin : link.origin === sender.origin;
+    const last = wire.lastReply(peer);
+    const isCurrent = last ? last.origin === sender.origin : note.repair?.origin === wire.origin;
     if (!isCurrent) return;
     remove(name);
     // The next node at an address may have another name, under which its calls would not count.
@@ -83,56 +66,54 @@ export function createGraph(
   }
 
   async function callBack(caller: NamedAddress): Promise<void> {
-    const link = createLink(caller);
-    const reason = await calls.toStranger(link);
-    if (reason !== null && !awaited.has(link.name))
-      logThrottled('a caller does not answer', { partner: link.name, reason });
-    const hasAnswered = reason === null && link.origin !== undefined;
-    if (!hasAnswered || link.isLeaving || links.has(link.name)) return;
-    awaited.delete(link.name);
-    add(caller);
-    Object.assign(links.get(link.name)!, link);
-    log(given.has(link.name) ? 'a neighbor has returned' : 'a caller has become a neighbor', {
-      partner: link.name,
+    const peer = createPeer(caller);
+    const reason = await calls.toStranger(peer);
+    if (reason !== null && !awaited.has(peer.name))
+      logThrottled('a caller does not answer', { partner: peer.name, reason });
+    const stays = reason === null && wire.lastReply(peer)?.isLeaving === false;
+    if (!stays || peers.has(peer.name)) return;
+    awaited.delete(peer.name);
+    add(peer);
+    log(given.has(peer.name) ? 'a neighbor has returned' : 'a caller has become a neighbor', {
+      partner: peer.name,
     });
   }
 
-  function dropIfSilent(link: Link): void {
-    const turns = failures.has(link.name) ? (silentTurns.get(link) ?? 0) + 1 : 0;
-    silentTurns.set(link, turns);
-    if (turns < DROP_TURNS || given.has(link.name)) return;
-    remove(link.name);
-    log('dropped a silent neighbor', { partner: link.name });
+  function dropIfSilent(peer: Peer): void {
+    const turns = failures.has(peer.name) ? (silentTurns.get(peer) ?? 0) + 1 : 0;
+    silentTurns.set(peer, turns);
+    if (turns < DROP_TURNS || given.has(peer.name)) return;
+    remove(peer.name);
+    log('dropped a silent neighbor', { partner: peer.name });
   }
 
+  wire.onReply((reply) => {
+    // It may have called, and become a second neighbor, before this node learned its name.
+    const { ownName } = reply.sender;
+    if (ownName !== undefined) remove(ownName);
+    if (reply.note.leaving) return noteLeave(reply);
+    // If one neighbor did not know this node, or knew that it had left, so do the others.
+    if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
+  });
   return {
-    isNews: isEntry,
-    contact,
+    broadcasts: isEntry,
     start() {},
     listSeeds: async () => [],
-    leave: async () => [...links.values()],
+    leave: async () => [...peers.values()],
     onRequest(request) {
       if (request.note.leaving) noteLeave(request);
-      else if (!links.has(request.sender.name)) return noteCaller(request);
+      else if (!peers.has(request.sender.name)) return noteCaller(request);
       return false;
     },
-    onReply(reply) {
-      // It may have called, and become a second neighbor, before this node learned its name.
-      const { ownName } = reply.sender;
-      if (ownName !== undefined) remove(ownName);
-      if (reply.note.leaving) return noteLeave(reply);
-      // If one neighbor did not know this node, or knew that it had left, so do the others.
-      if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
-    },
     takeTurn() {
-      links.forEach(dropIfSilent);
-      if (++turn % RECALL_TURNS === 0) for (const entry of awaited) callers.set(...entry);
+      peers.forEach(dropIfSilent);
+      if (++turn % RECONNECT_TURNS === 0) for (const entry of awaited) callers.set(...entry);
       const made = [...callers.values()].map(callBack);
       callers.clear();
       if (greeting !== 'due') return Promise.all(made);
       greeting = 'done';
-      const unmet = [...links.values()].filter(({ origin }) => origin === undefined);
-      return Promise.all([...made, ...unmet.map((link) => calls.toNeighbor(link))]);
+      const unmet = [...peers.values()].filter((peer) => !wire.lastReply(peer));
+      return Promise.all([...made, ...unmet.map((peer) => calls.toNeighbor(peer))]);
     },
   };
 }

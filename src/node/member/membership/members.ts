@@ -2,31 +2,25 @@
  * The neighbors of a node that joins: all other members. Each member has a reserved key, whose value is its name and
  * address, or a tombstone once it has left.
  *
- * A node whose calls to a member fail marks that value as suspect. The member hears of it over any link, and refutes
+ * A node whose probes of a member fail marks that value as suspect. The member hears of it over any link, and refutes
  * it with a new write (Das, Gupta and Motivala, "SWIM", 2002). Otherwise, each node drops it after its own wait. A drop
  * is never written, so a node that was cut off does not spread its view when it is back.
  */
 import { type NamedAddress, parseNamedAddress } from '../../../transport/names.ts';
-import type { NodeSettings } from '../../settings.ts';
-import type { Link } from '../peer.ts';
-import { MEMBER_PREFIX, type Slot, type Store } from '../store/store.ts';
-import {
-  type Calls,
-  DROP_TURNS,
-  MAX_MEMBERS,
-  type Neighbors,
-  RECALL_TURNS,
-  type Topology,
-} from './neighbors.ts';
-import type { Seeds } from './seeds.ts';
+import type { Parts } from '../parts.ts';
+import type { Peer } from '../peer.ts';
+import type { MemberSettings } from '../settings.ts';
+import { MEMBER_PREFIX, type Slot } from '../store/store.ts';
+import { DROP_TURNS, MAX_MEMBERS, type Membership, RECONNECT_TURNS } from './membership.ts';
+import { createSeeds, type ResolveSeed } from './seeds.ts';
 
 const SUSPECT = '?';
-/** The turns in which a node calls a silent member again, before it suspects it. */
+/** The turns in which a node probes a silent member again, before it suspects it. */
 const RETRY_TURNS = 4;
 /** The wait doubles with each refuted suspicion, up to this many turns, because only one link may be broken. */
 const MAX_PATIENCE = 512;
 
-/** For this many turns after a member is gone, it recalls in each. A seed that restarts may know nobody else. */
+/** For this many turns after a member is gone, it reconnects in each. A seed that restarts may know nobody else. */
 const EAGER_TURNS = 60;
 
 /** Counts the turns of a member that is in doubt. */
@@ -35,18 +29,17 @@ interface Doubt {
   patience: number;
 }
 
-/**
- * Creates the topology of members.
- *
- * @param contact returns this node as others would list it, once that is known
- */
+/** @param contact returns this node as others would list it, once that is known */
 export function createMembers(
-  { links, failures, add, remove }: Neighbors,
-  calls: Calls,
+  parts: Parts,
   contact: () => string | undefined,
-  { store, origin, seeds }: { store: Store; origin: number; seeds: Seeds },
-  { name, nameOption, log }: NodeSettings,
-): Topology {
+  resolveSeed: ResolveSeed,
+  settings: MemberSettings,
+): Membership {
+  const { store, wire, calls } = parts;
+  const { peers, failures, add, remove } = parts.neighbors;
+  const { name, nameOption, log } = settings;
+  const seeds = createSeeds(parts, resolveSeed, settings);
   const ownKey = MEMBER_PREFIX + name;
   /** The suspected members, including the dropped ones, each with the turn in which this node heard of it. */
   const suspects = new Map<string, NamedAddress & { readonly turn: number }>();
@@ -63,7 +56,7 @@ export function createMembers(
     const isSuspect = value.startsWith(SUSPECT);
     const listed = parseNamedAddress(isSuspect ? value.slice(SUSPECT.length) : value);
     if (member === name) {
-      if (listed !== null && !isSuspect && writer !== origin) noteRival(value, writer);
+      if (listed !== null && !isSuspect && writer !== wire.origin) noteRival(value, writer);
     } else if (listed === null || listed.name !== member) {
       suspects.delete(member);
       drop(member);
@@ -86,7 +79,7 @@ export function createMembers(
   }
 
   function drop(member: string): void {
-    if (links.has(member)) eagerUntil = turn + EAGER_TURNS;
+    if (peers.has(member)) eagerUntil = turn + EAGER_TURNS;
     doubts.delete(member);
     remove(member);
   }
@@ -96,7 +89,7 @@ export function createMembers(
     const own = contact();
     if (own === undefined || status === 'left') return;
     const listed = store.slots.get(ownKey)?.write.value;
-    if (status === 'new' && listed === undefined && links.size >= MAX_MEMBERS) {
+    if (status === 'new' && listed === undefined && peers.size >= MAX_MEMBERS) {
       log(
         `the cluster already has ${MAX_MEMBERS} members, so none calls this node: stop one, or use a graph`,
       );
@@ -106,9 +99,9 @@ export function createMembers(
     if (listed !== own) store.write(ownKey, own);
   }
 
-  /** Returns a call if the member needs one. */
-  function watch(link: Link): Promise<void> | undefined {
-    const member = link.name;
+  /** Returns a probe if the member needs one. */
+  function watch(peer: Peer): Promise<void> | undefined {
+    const member = peer.name;
     if (suspects.has(member)) {
       if (turn - suspects.get(member)!.turn < DROP_TURNS) return;
       drop(member);
@@ -119,44 +112,43 @@ export function createMembers(
     const doubt = doubts.get(member) ?? { silent: 0, patience: RETRY_TURNS };
     doubts.set(member, doubt);
     if (doubt.silent++ < doubt.patience)
-      return doubt.silent > doubt.patience - RETRY_TURNS ? calls.toNeighbor(link) : undefined;
+      return doubt.silent > doubt.patience - RETRY_TURNS ? calls.toNeighbor(peer) : undefined;
     doubts.set(member, { silent: 0, patience: Math.min(2 * doubt.patience, MAX_PATIENCE) });
     const key = MEMBER_PREFIX + member;
     store.write(key, SUSPECT + store.slots.get(key)!.write.value);
   }
 
-  async function recall(): Promise<void> {
-    const dropped = [...suspects.values()].filter((suspect) => !links.has(suspect.name));
+  async function reconnect(): Promise<void> {
+    const dropped = [...suspects.values()].filter((suspect) => !peers.has(suspect.name));
     await seeds.call(dropped);
   }
 
   store.slots.forEach(apply);
   store.subscribe(apply);
+  wire.onReply(({ hasCaughtUp }) => {
+    // A new node first catches up, or all members would send it the same writes.
+    if (status === 'member' || hasCaughtUp) announce();
+  });
   return {
     // The writer reaches every member itself.
-    isNews: ({ write }) => write.origin === origin,
-    contact: () => undefined,
-    start: () => void recall(),
+    broadcasts: ({ write }) => write.origin === wire.origin,
+    start: () => void reconnect(),
     listSeeds: seeds.list,
     onRequest() {
       announce();
       return false;
     },
-    onReply(_, hasCaughtUp) {
-      // A new node first catches up, or all members would send it the same writes.
-      if (status === 'member' || hasCaughtUp) announce();
-    },
     takeTurn() {
       turn++;
-      const isApart = links.size === failures.size || status === 'new';
-      const isDue = isApart || turn < eagerUntil || turn % RECALL_TURNS === 0;
-      const recalled = isDue ? recall() : undefined;
-      return Promise.all([recalled, ...[...links.values()].map(watch)]);
+      const isApart = peers.size === failures.size || status === 'new';
+      const isDue = isApart || turn < eagerUntil || turn % RECONNECT_TURNS === 0;
+      const reconnected = isDue ? reconnect() : undefined;
+      return Promise.all([reconnected, ...[...peers.values()].map(watch)]);
     },
     async leave() {
       if (status === 'member') store.write(ownKey);
       status = 'left';
-      return links.size > 0 ? [...links.values()] : seeds.list();
+      return peers.size > 0 ? [...peers.values()] : seeds.list();
     },
   };
 }

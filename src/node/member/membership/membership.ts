@@ -1,40 +1,26 @@
-import type { HttpTransport } from '../../../transport/http.ts';
-import type { NodeSettings } from '../../settings.ts';
-import type { Store } from '../store/store.ts';
-import { createGraph } from './graph.ts';
-import { createMembers } from './members.ts';
-import type { Calls, Neighbors, Topology } from './neighbors.ts';
-import { createSeeds, type ResolveSeed } from './seeds.ts';
+import type { Peer } from '../peer.ts';
+import type { Slot } from '../store/store.ts';
+import type { Opened } from '../wire/seal.ts';
 
-/** What a topology needs of its node. */
-interface TopologyParts {
-  readonly neighbors: Neighbors;
-  readonly calls: Calls;
-  readonly store: Store;
-  readonly origin: number;
-  readonly transport: HttpTransport;
-}
+/** A cluster admits no further member beyond this many, and a node in a graph no further caller. */
+export const MAX_MEMBERS = 256;
+/** The turns for which a neighbor must be gone before it is dropped. */
+export const DROP_TURNS = 15;
+/** Once in this many turns, a member calls those that are gone and would not call it. That heals a long partition. */
+export const RECONNECT_TURNS = 10;
 
-/**
- * Creates the topology of members if the settings have seeds, and otherwise that of a graph.
- *
- * @param needsMeasures whether the node's strategy reads any
- */
-export function createTopology(
-  { neighbors, calls, store, origin, transport }: TopologyParts,
-  settings: NodeSettings,
-  needsMeasures: boolean,
-  resolveSeed: ResolveSeed,
-): Topology {
-  /** Returns this node as others would list it, once that is known. */
-  function contact(): string | undefined {
-    const address = settings.advertise ?? transport.address();
-    if (address !== undefined) return `${settings.name}=${address}`;
-    return settings.transport && settings.name;
-  }
-
-  if (settings.seeds.length === 0)
-    return createGraph(neighbors, calls, contact, origin, needsMeasures, settings);
-  const seeds = createSeeds(neighbors, calls, origin, resolveSeed, settings);
-  return createMembers(neighbors, calls, contact, { store, origin, seeds }, settings);
+/** Decides who the neighbors are: all members (members.ts), or those of a graph (graph.ts). */
+export interface Membership {
+  /** Whether this member must pass a write on to its neighbors. */
+  broadcasts(slot: Slot): boolean;
+  /** Returns `Note.callsBack`. */
+  onRequest(request: Opened): boolean;
+  /** As `Seeds.list`. */
+  listSeeds(): Promise<Peer[]>;
+  /** Makes the calls that should not wait for the first turn. */
+  start(): void;
+  /** Resolves when its calls have ended. */
+  takeTurn(): Promise<unknown>;
+  /** Prepares to stop, and resolves to the nodes that can take this member's last writes. */
+  leave(): Promise<Peer[]>;
 }

@@ -1,77 +1,80 @@
-/** The neighbors of a node that has a period. Unlike those under a runner, they come and go. */
-import { locate, type NamedAddress } from '../../../transport/names.ts';
-import type { Failure } from '../../controller/exchanges.ts';
-import type { GossipNode } from '../../node.ts';
-import { createLink, type Link } from '../peer.ts';
-import type { Slot } from '../store/store.ts';
-import type { Opened } from '../wire/seal.ts';
+/** The current neighbors of a member, and which of them answer. */
+import { locate } from '../../../transport/names.ts';
+import type { Failure, PeerReply } from '../../../transport/transport.ts';
+import { createPeer, type Peer } from '../peer.ts';
+import type { MemberSettings, PartnerChoice } from '../settings.ts';
 
-/** A cluster admits no further member beyond this many, and a node in a graph no further caller. */
-export const MAX_MEMBERS = 256;
-/** The turns for which a neighbor must be gone before it is dropped. */
-export const DROP_TURNS = 15;
-/** Once in this many turns, a node calls those that are gone and would not call it. That heals a long partition. */
-export const RECALL_TURNS = 10;
+/** A neighbor that has failed is logged in another state at most once in this many milliseconds. */
+const FLAP_MS = 2000;
 
-/** The links to the current neighbors. */
+/** One that refuses is up, but has another token or another name. */
+type NeighborState = 'answers' | 'silent' | 'refuses';
+
 export interface Neighbors {
-  readonly links: ReadonlyMap<string, Link>;
-  /** As `Exchanges.failures`. */
+  readonly peers: ReadonlyMap<string, Peer>;
+  /** Those whose latest call failed, in the order in which they stopped answering. */
   readonly failures: ReadonlyMap<string, Failure>;
+  /** Returns when a neighbor last answered a call, as a time of `Date.now()`. */
+  answeredAt(name: string): number | undefined;
   /** Adds a neighbor, or moves it to another address. */
-  add(contact: NamedAddress): void;
+  add(peer: Peer): void;
   remove(name: string): void;
+  /** Records the outcome of a call. */
+  report(peer: Peer, outcome: PeerReply<unknown>): void;
 }
 
-/** Decides who a node's neighbors are: those of a graph, or all members. */
-export interface Topology {
-  /** Whether this node must tell its neighbors of a write at once. */
-  isNews(slot: Slot): boolean;
-  /** Returns `Note.contact`. */
-  contact(): string | undefined;
-  /** Returns `Note.callsBack`. */
-  onRequest(request: Opened): boolean;
-  /** As in `SyncHooks`. */
-  onReply(reply: Opened, hasCaughtUp: boolean): void;
-  /** As `Seeds.list`. */
-  listSeeds(): Promise<Link[]>;
-  /** Makes the calls that should not wait for the first turn. */
-  start(): void;
-  /** Does the work of a turn, and resolves when its calls have ended. */
-  takeTurn(): Promise<unknown>;
-  /** Prepares to stop, and resolves to the nodes that can take this one's last writes. */
-  leave(): Promise<Link[]>;
-}
+/** Begins with the neighbors of the settings, and keeps the partner choice in step. */
+export function createNeighbors(choice: PartnerChoice, settings: MemberSettings): Neighbors {
+  const { log } = settings;
+  const peers = new Map(settings.neighbors.map((given) => [given.name, createPeer(given)]));
+  const failures = new Map<string, Failure>();
+  const answeredAt = new WeakMap<Peer, number>();
+  /** What the log last said of each neighbor, and until when it reports only a new silence. */
+  const logged = new WeakMap<Peer, { readonly state: NeighborState; readonly heldUntil: number }>();
 
-/** The calls that a topology can make. */
-export interface Calls {
-  /** Calls a neighbor, unless a call to it is open. */
-  toNeighbor(link: Link): Promise<void>;
-  /** Calls another node. Resolves to the reason if that fails before this node stops, and otherwise to null. */
-  toStranger(link: Link): Promise<string | null>;
-}
+  function logChange(peer: Peer, outcome: PeerReply<unknown>): void {
+    const { state: before = 'answers', heldUntil = 0 } = logged.get(peer) ?? {};
+    const state = classify(outcome);
+    const now = performance.now();
+    const wasFailing = before !== 'answers';
+    if (state === before || (wasFailing && now < heldUntil)) return;
+    logged.set(peer, { state, heldUntil: wasFailing ? now + FLAP_MS : heldUntil });
+    if (outcome.kind === 'reply') log('a neighbor answers again', { partner: peer.name });
+    else log('a neighbor does not answer', { partner: peer.name, reason: outcome.reason });
+  }
 
-/** Creates the table, and keeps the node's picker in step with it. */
-export function createNeighbors(
-  node: GossipNode,
-  given: readonly NamedAddress[],
-  failures: Map<string, Failure>,
-): Neighbors {
-  const links = new Map(given.map((contact) => [contact.name, createLink(contact)]));
   return {
-    links,
+    peers,
     failures,
-    add(contact) {
-      const old = links.get(contact.name);
-      if (old !== undefined && locate(old) === locate(contact)) return;
-      links.set(contact.name, createLink({ name: contact.name, address: contact.address }));
-      failures.delete(contact.name);
-      if (old === undefined) node.setNeighbors([...links.keys()]);
+    answeredAt: (name) => answeredAt.get(peers.get(name)!),
+    add(peer) {
+      const old = peers.get(peer.name);
+      if (old !== undefined && locate(old) === locate(peer)) return;
+      peers.set(peer.name, peer);
+      failures.delete(peer.name);
+      if (old === undefined) choice.setNeighbors([...peers.keys()]);
     },
     remove(name) {
-      if (!links.delete(name)) return;
+      if (!peers.delete(name)) return;
       failures.delete(name);
-      node.setNeighbors([...links.keys()]);
+      choice.setNeighbors([...peers.keys()]);
+    },
+    report(peer, outcome) {
+      // It may have left or moved during the call.
+      if (peers.get(peer.name) !== peer) return;
+      logChange(peer, outcome);
+      if (outcome.kind === 'reply') {
+        failures.delete(peer.name);
+        answeredAt.set(peer, Date.now());
+      } else {
+        failures.set(peer.name, { reason: outcome.reason, at: Date.now() });
+        choice.miss(peer.name);
+      }
     },
   };
+}
+
+function classify(outcome: PeerReply<unknown>): NeighborState {
+  if (outcome.kind === 'reply') return 'answers';
+  return outcome.kind === 'unreachable' && outcome.isRefused ? 'refuses' : 'silent';
 }

@@ -5,6 +5,16 @@ import type { Log } from '../../../base/log.ts';
 export const SAVE_DEADLINE = 5000;
 const FAILURE = 'the node could not save its state';
 
+/** Keeps one text for one node. Only one instance of the node may use it at a time. */
+export interface NodeStorage {
+  /** Returns the text that was saved last, or null or undefined if there is none. It is called once, at the start. */
+  load(): string | null | undefined | Promise<string | null | undefined>;
+  /** Replaces the text. If it returns a promise, a write waits up to 5 s for it, and the next call until it settles. */
+  save(state: string): unknown;
+  /** Adds to the end of the text, in place of most calls of `save`. A crash may leave any beginning of the addition. */
+  append?(text: string): unknown;
+}
+
 /** Saves the state of a node, one save at a time. */
 export interface Saver {
   /**
@@ -17,8 +27,6 @@ export interface Saver {
 }
 
 /**
- * Creates a saver.
- *
  * @param write saves the state that the node has when it is called
  * @param revision differs between all states that are worth a save. With null, any may be
  * @param isSaved whether the storage has the state that the node has now

@@ -5,14 +5,14 @@ import { open, readFile, readlink, realpath, rename, stat } from 'node:fs/promis
 import { dirname, resolve } from 'node:path';
 import process from 'node:process';
 import { inputError } from '../../../base/errors/index.ts';
-import type { NodeStorage } from '../../options.ts';
-import type { NodeSettings } from '../../settings.ts';
+import type { MemberSettings } from '../settings.ts';
+import type { NodeStorage } from './saver.ts';
 
 /** The entries are not encrypted. */
 const OWNER_ONLY = 0o600;
 
 /** Returns the storage of `stateFile`. Its `load` throws GossipError `input` if the file cannot be read. */
-export function openStateFile({ name, stateFile, nameOption }: NodeSettings): NodeStorage {
+export function openStateFile({ name, stateFile, nameOption }: MemberSettings): NodeStorage {
   let path = resolve(stateFile!);
   /** The size that this node has left the file with. After a failed write, it is between the two. */
   let expected = { min: 0, max: 0 };

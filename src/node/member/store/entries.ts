@@ -2,8 +2,8 @@
 
 import { runCallback } from '../../../base/log.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { CallError } from '../../../server/call-error.ts';
-import type { NodeSettings } from '../../settings.ts';
+import { CallError, throwIfStopping } from '../../../server/call-error.ts';
+import type { MemberSettings } from '../settings.ts';
 import { countBytes, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
 
 const MAX_KEY_BYTES = 1024;
@@ -11,14 +11,14 @@ const MAX_VALUE_BYTES = 64 * 1024;
 /** The size of all entries at which a node refuses to grow them. A storage without `append` gets them all for each write. */
 export const MAX_STORE_BYTES = 16 * 1024 * 1024;
 
-/** The entries of a node. Methods throw `CallError`s. */
+/** Methods throw `CallError`s. A member that is stopping refuses writes. */
 export interface Entries {
   put(key: string, value: string): void;
   delete(key: string): void;
   /** Returns the winning write of a key, which may be a delete. */
   find(key: string): Slot | undefined;
   /** Yields the entries whose keys begin with a prefix and come after a key, in their order. Write nothing meanwhile. */
-  list(prefix: string, after?: string): Generator<Slot>;
+  list(prefix: string, after?: string): IteratorObject<Slot>;
   /** Calls a listener for each change, until the returned function is called. It must neither write nor throw. */
   watch(listener: (slot: Slot) => void): () => void;
   /** `bytes` is what counts toward the limit. */
@@ -30,8 +30,11 @@ export function isEntry({ write }: Slot): boolean {
   return !write.key.startsWith(MEMBER_PREFIX);
 }
 
-/** Creates the entries of a store. */
-export function createEntries(store: Store, { onEntry, log }: NodeSettings): Entries {
+export function createEntries(
+  store: Store,
+  stopping: AbortSignal,
+  { onEntry, log }: MemberSettings,
+): Entries {
   const counts = { values: 0, tombstones: 0, bytes: 0 };
   const listeners = new Set<(slot: Slot) => void>();
   let sortedKeys: string[] | null = null;
@@ -56,6 +59,7 @@ export function createEntries(store: Store, { onEntry, log }: NodeSettings): Ent
   return {
     counts,
     put(key, value) {
+      throwIfStopping(stopping);
       checkKey(key);
       checkText('value', value, MAX_VALUE_BYTES);
       const growth = measureWrite(key, value) - (store.slots.get(key)?.bytes ?? 0);
@@ -67,6 +71,7 @@ export function createEntries(store: Store, { onEntry, log }: NodeSettings): Ent
       store.write(key, value);
     },
     delete(key) {
+      throwIfStopping(stopping);
       checkKey(key);
       store.write(key);
     },

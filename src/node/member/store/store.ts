@@ -30,7 +30,6 @@ export interface Page {
   readonly through: number;
 }
 
-/** The entries of one node. */
 export interface Store {
   readonly slots: ReadonlyMap<string, Slot>;
   position(): number;
@@ -66,7 +65,7 @@ export function measureWrite(key: string, value?: string): number {
   return WRITE_OVERHEAD + countBytes(key) + countBytes(value);
 }
 
-/** Creates the store of the node that has this origin. */
+/** @param origin that of its own writes */
 export function createStore(origin: number, saved?: SavedEntries): Store {
   const slots = new Map<string, Slot>();
   const places = new Map<string, Place>();

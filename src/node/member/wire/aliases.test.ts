@@ -82,7 +82,7 @@ test('a node with a period takes nothing from a plain answer', () =>
     ({ port }) => {
       const variables = { NEIGHBORS: `b=127.0.0.1:${port}`, GOSSIP_PERIOD: '1h' };
       return withNode(variables, {}, async ({ controller }) => {
-        await controller.clock.takeTurn();
+        await controller.takeTurn();
         assert.equal([controller.node.value(), controller.failures.size], [50, 1]);
       });
     },

@@ -1,5 +1,5 @@
 /** A neighbor that is given only by its address, such as web-1.web, goes by that address here, whatever its own name. */
-import type { Neighbor } from '../../settings.ts';
+import type { Neighbor } from '../../../transport/names.ts';
 import type { Opened } from './seal.ts';
 
 /** The own names of such neighbors. */
@@ -12,7 +12,6 @@ export interface Aliases {
   apply(opened: Opened): Opened;
 }
 
-/** Creates them, for the neighbors of the settings. */
 export function createAliases(neighbors: readonly Neighbor[]): Aliases {
   const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
   const ownNames = new Map<string, string>();

@@ -1,0 +1,68 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { NodeClockSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import type { Metric } from '../../server/telemetry/metrics.ts';
+import type { HttpTransport } from '../../transport/http.ts';
+import type { Counters, Failure, PeerMessage, PlainMessage } from '../../transport/transport.ts';
+import type { Saver } from '../member/saved/saver.ts';
+import type { Entries } from '../member/store/entries.ts';
+import type { GossipNode, SimulationSettings } from '../node.ts';
+import type { OpenedStorage } from '../saved/storage.ts';
+import type { NodeSettings } from '../settings.ts';
+
+/** Whether the caller has left, or its deadline has passed. */
+export type IsAbandoned = () => boolean;
+
+/**
+ * All that depends on who starts a node's turns: a runner (runner-turns.ts), or its own clock (../clock/clock.ts).
+ * Methods throw `CallError`s. A clock refuses `gossip`, `reset` and `configure` with `failed_precondition`, and a node
+ * under a runner refuses all calls on `entries`.
+ */
+export interface Turns {
+  readonly counters: Counters;
+  /** The neighbors whose latest call in this run failed, in the order in which they stopped answering. */
+  readonly failures: ReadonlyMap<string, Failure>;
+  readonly entries: Entries;
+  readonly saver?: Saver;
+  /** Those beyond the metrics of every node. */
+  readonly metrics?: readonly Metric[];
+  /** See `NodeState.problem`. */
+  problem(): string;
+  /** Returns the neighbor of the latest turn in this run. Empty unless that exchange was completed. */
+  lastPartner(): string;
+  /** See `NodeNeighbor.answeredAtMs`. */
+  answeredAt?(neighbor: string): number | undefined;
+  inspectClock?(): MessageInitShape<typeof NodeClockSchema>;
+  /** Resolves to why the node is not ready, or to null if it is. */
+  checkReadiness(): Promise<string | null>;
+  /** Returns the reply to a peer's message, or null if it is invalid. It begins a save, but does not wait for it. */
+  answer(message: unknown): PeerMessage | null;
+  /**
+   * Performs one exchange with a neighbor that the node picks, and returns its reply. If the neighbor is unreachable,
+   * this is logged, nothing changes, and the result is null. Throws `aborted` if the neighbor may have taken part but
+   * did not respond, and `unavailable` if the node is stopping.
+   */
+  gossip(isAbandoned?: IsAbandoned): Promise<PlainMessage | null>;
+  /** Starts the next run. Throws `unavailable` if the node is stopping. */
+  reset(isAbandoned?: IsAbandoned): Promise<void>;
+  /** Begins a simulation. Throws `unavailable` if the node is stopping. */
+  configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
+  /** As `EmbeddedNode.gossip`. */
+  takeTurn(): Promise<unknown>;
+  /** Is called once the node listens. */
+  start(): void;
+  /**
+   * Resolves when the current call has finished.
+   *
+   * @param deadline for a member to hand its entries over, in milliseconds
+   */
+  stop(deadline: number): Promise<unknown>;
+}
+
+export interface TurnParts {
+  readonly node: GossipNode;
+  readonly transport: HttpTransport;
+  readonly storage?: OpenedStorage;
+  readonly settings: NodeSettings;
+  /** Aborts as soon as the node begins to stop. */
+  readonly stopping: AbortSignal;
+}
