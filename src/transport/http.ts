@@ -70,20 +70,20 @@ export interface HttpTransport extends Required<PeerTransport> {
  * @param deadline for a whole exchange, in milliseconds
  */
 export function createHttpTransport(
-  { neighbors, peerToken, period, nameOption }: PeerSettings,
+  { neighbors, peerToken, nameOption }: PeerSettings,
   post: PostExchange,
   others: PeerTransport | null,
   deadline = EXCHANGE_DEADLINE,
 ): HttpTransport {
   const endpoints = new Map(neighbors.map(({ name, address }) => [name, address]));
-  const headers = {
+  const sealedHeaders = {
     'content-type': 'application/json',
     'connect-protocol-version': '1',
     // Deno repeats a request if a connection that was used before closes without a response.
     ...('Deno' in globalThis && { connection: 'close' }),
-    // With a period, the token is the key of the messages, so it never travels.
-    ...(peerToken && period === undefined && { [PEER_TOKEN_HEADER]: peerToken }),
   };
+  // The token is the key of sealed messages, so it never travels with them.
+  const plainHeaders = { ...sealedHeaders, ...(peerToken && { [PEER_TOKEN_HEADER]: peerToken }) };
   let receive: HttpTransport['receive'] = () => 'closed';
 
   return {
@@ -110,12 +110,15 @@ export function createHttpTransport(
         kind,
         reason: timeout.aborted ? `no answer in ${deadline} ms` : reason,
       });
+      const isSealed = 'sealed' in message;
       try {
+        const headers = isSealed ? sealedHeaders : plainHeaders;
         const request = { headers, body: JSON.stringify(message), signal };
-        const response = await post(endpoint, request, 'sealed' in message);
+        const response = await post(endpoint, request, isSealed);
         if ('unsent' in response) return fail('unreachable', response.unsent);
-        const text = await readText(response, period ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
-        return toReply(endpoint.url, response.status, text, period && adviseOnToken(nameOption));
+        const text = await readText(response, isSealed ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
+        const tokenAdvice = isSealed ? adviseOnToken(nameOption) : undefined;
+        return toReply(endpoint.url, response.status, text, tokenAdvice);
       } catch (error) {
         return fail('lost', (error as Error).message);
       }

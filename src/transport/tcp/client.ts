@@ -43,7 +43,7 @@ export const REUSE_WINDOW_MS = { plain: 5000, sealed: 180_000 } as const;
  * Creates a client.
  *
  * @param deadline for a whole exchange, in milliseconds
- * @param onConnect gets the local address of each new connection
+ * @param onConnect gets the local address of each new connection for a sealed message
  */
 export function createTcpClient(
   deadline = EXCHANGE_DEADLINE,
@@ -69,7 +69,7 @@ export function createTcpClient(
     const lookUp = isSealed ? lookUpOrRecall : lookUpIPv4First;
     try {
       const socket = await connectTo(address, lookUp, deadline, signal);
-      onConnect?.(socket.localAddress);
+      if (isSealed) onConnect?.(socket.localAddress);
       return socket.unref().once('close', () => {
         if (idle.get(key)?.socket === socket) idle.delete(key);
       });

@@ -7,6 +7,8 @@ import { isLocalNode, listAddresses, type Seed, UNPRIVILEGED_PORT } from '../nam
 import {
   adviseOnToken,
   EXCHANGE_DEADLINE,
+  isSealedMessage,
+  type PeerMessage,
   type PeerSettings,
   type PeerTransport,
 } from '../transport.ts';
@@ -18,6 +20,21 @@ import { createTcpServer } from './server.ts';
 
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */
 const ORIGINAL_PORT = 90;
+
+/** How a peer port serves plain messages, and how it serves sealed ones. */
+const PLAIN_PORT = {
+  startMessage: readPlain,
+  describeRefusal: () => 'that does not have the form name:value',
+  otherLoopback: undefined,
+  closingDeadline: undefined,
+};
+const SEALED_PORT = {
+  startMessage: readSealed,
+  describeRefusal: (shareToken: string) => `without the token: ${shareToken}`,
+  otherLoopback: '::1',
+  // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
+  closingDeadline: 0,
+};
 
 /** Returns the default address of the port for the node's callers, or undefined for all addresses. */
 export function findCallerHost(settings: PeerSettings): string | undefined {
@@ -40,12 +57,13 @@ export async function resolveSeed(seed: Seed): Promise<Seed[]> {
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
 export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget): PeerTransport {
   const { neighbors, seeds, nameOption } = settings;
-  const isSealed = settings.period !== undefined;
-  const isFramed = isSealed || settings.peerFraming !== false;
+  const { startMessage, describeRefusal, otherLoopback, closingDeadline } =
+    settings.period === undefined ? PLAIN_PORT : SEALED_PORT;
+  const isFramed = settings.peerFraming !== false;
   const shareToken = adviseOnToken(nameOption);
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
-  const client = createTcpClient(EXCHANGE_DEADLINE, budget, isSealed ? noteHost : undefined);
+  const client = createTcpClient(EXCHANGE_DEADLINE, budget, noteHost);
   /** The neighbors that may not understand framing: they have neither answered a framed request nor sent one. */
   const unproven = new Set(isFramed ? addresses.keys() : []);
   const isUnprivileged = seeds.length > 0 || isLocalNode(settings);
@@ -59,8 +77,8 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
   }
 
   /** Returns what may help if a neighbor rejects a request. */
-  function advise(name: string): string | undefined {
-    if (isSealed) return `if that persists, ${shareToken}`;
+  function advise(name: string, message: PeerMessage): string | undefined {
+    if ('sealed' in message) return `if that persists, ${shareToken}`;
     if (!unproven.has(name)) return undefined;
     return `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`;
   }
@@ -70,20 +88,17 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
     async listen(_, answer) {
       const respond: Parameters<typeof createTcpServer>[0] = (message, socket, framing) => {
         const before = ownHost;
-        if (isSealed) noteHost(socket.localAddress);
+        if (isSealedMessage(message)) noteHost(socket.localAddress);
         const reply = answer(message);
         if (reply !== null && framing !== 'none') unproven.delete(message!.name);
         if (reply !== null) return reply;
         // A stranger must not choose the address.
         ownHost = before;
-        const problem = isSealed
-          ? `without the token: ${shareToken}`
-          : 'that does not have the form name:value';
+        const problem = describeRefusal(shareToken);
         logThrottled(`refused a message ${problem}`, { from: socket.remoteAddress });
         return null;
       };
-      const createServer = () =>
-        createTcpServer(respond, budget, isSealed ? readSealed : readPlain);
+      const createServer = () => createTcpServer(respond, budget, startMessage);
       const servers = [createServer()];
       const [{ server }] = servers;
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
@@ -91,24 +106,23 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
       const bound = (server.address() as AddressInfo).address;
       listensOnAll = isWildcard(bound);
       if (!listensOnAll) ownHost = bound;
-      if (isSealed && settings.peerHost === undefined && bound === '127.0.0.1') {
+      if (otherLoopback && settings.peerHost === undefined && bound === '127.0.0.1') {
         // No single socket covers both loopback addresses. The machine may lack the second one.
         servers.push(createServer());
-        await listenOn(servers[1].server, { host: '::1', port }, '').catch(() => {});
+        await listenOn(servers[1].server, { host: otherLoopback, port }, '').catch(() => {});
       }
       return {
         port,
         host: bound,
         async close() {
           client.close();
-          // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
-          await Promise.all(servers.map(({ close }) => close(isSealed ? 0 : undefined)));
+          await Promise.all(servers.map(({ close }) => close(closingDeadline)));
         },
       };
     },
     async exchange(name, message, signal, address = addresses.get(name) ?? { host: name, port }) {
-      const framing = isFramed ? 'keep-alive' : 'none';
-      const reply = await client.exchange(address, message, framing, advise(name), signal);
+      const framing = isFramed || 'sealed' in message ? 'keep-alive' : 'none';
+      const reply = await client.exchange(address, message, framing, advise(name, message), signal);
       if (reply.kind === 'reply') unproven.delete(name);
       return reply;
     },
