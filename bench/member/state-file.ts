@@ -8,8 +8,8 @@ import { createGrpcTransport } from '@connectrpc/connect-node';
 import { createMemoryTransport, createNodeService } from '../../src/apps/server-library/service.ts';
 import { EntryService } from '../../src/base/gen/gossip/v1/entries_pb.ts';
 import { median } from '../../src/base/statistics/index.ts';
-import { MAX_STORE_BYTES } from '../../src/node/member/store/entries.ts';
-import { measureWrite } from '../../src/node/member/store/store.ts';
+import { MAX_STORE_BYTES } from '../../src/member/store/entries.ts';
+import { measureWrite } from '../../src/member/store/store.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
 
 const VALUE_BYTES = 100;

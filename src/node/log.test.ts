@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withNetwork } from './member/network.fixture.ts';
+import { withNetwork } from '../member/network.fixture.ts';
 
 const full = () => Promise.reject(new Error('disk full'));
 

@@ -1,4 +1,5 @@
 import { type Agent, request } from 'node:http';
+import { openStateFile } from '../member/saved/state-file.ts';
 import { usesTls } from '../server/endpoint.ts';
 import { type AgentRequest, createAgent } from '../server/http/agent.ts';
 import { lookUpAll, lookUpOrRecall } from '../server/lookup.ts';
@@ -10,7 +11,6 @@ import type { SocketBudget } from '../transport/tcp/budget.ts';
 import { connectTo } from '../transport/tcp/connect.ts';
 import { createTcpTransport, resolveSeed } from '../transport/tcp/tcp.ts';
 import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
-import { openStateFile } from './member/saved/state-file.ts';
 import type { Platform } from './open-node.ts';
 
 /**

@@ -1,6 +1,6 @@
+import type { NodeStorage } from '../member/saved/saver.ts';
 import type { Measure, Strategy } from '../strategies/strategy.ts';
 import type { PeerTransport } from '../transport/transport.ts';
-import type { NodeStorage } from './member/saved/saver.ts';
 
 /** The options of a node service. Only `name` is required, with `neighbors` or `join`. */
 export interface NodeServiceOptions {

@@ -1,9 +1,9 @@
 import { GossipError, inputError } from '../base/errors/index.ts';
+import type { Entries } from '../member/store/entries.ts';
 import { CallError } from '../server/call-error.ts';
 import { fetchHandler } from '../server/http/connect/fetch.ts';
 import { createAlgorithms } from '../strategies/algorithms.ts';
 import { postWithFetch } from '../transport/http.ts';
-import type { Entries } from './member/store/entries.ts';
 import { checkStateFile, openNode, type Platform } from './open-node.ts';
 import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { checkValue, resolveOptions } from './settings.ts';

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { createSeal } from '../member/wire/seal.ts';
 import { errorOf, testCluster } from './cluster.fixture.ts';
-import { createSeal } from './member/wire/seal.ts';
 import { serveNode } from './serve-node.ts';
 import { sendRaw, startNode, testInTime, withNode, withPeer } from './served-node.fixture.ts';
 

@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { MAX_STORE_BYTES } from '../../../src/node/member/store/entries.ts';
+import { MAX_STORE_BYTES } from '../../../src/member/store/entries.ts';
 import { findFreePorts } from '../../../src/server/free-ports.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { MEMBER_PREFIX } from '../../../src/node/member/store/store.ts';
-import { createSeal, type NoteInit } from '../../../src/node/member/wire/seal.ts';
+import { MEMBER_PREFIX } from '../../../src/member/store/store.ts';
+import { createSeal, type NoteInit } from '../../../src/member/wire/seal.ts';
 import { EXCHANGE_PATH } from '../../../src/transport/http.ts';
 import { formatPeerMessage } from '../../../src/transport/tcp/messages.ts';
 import { MAX_SEALED_BYTES, type SealedMessage } from '../../../src/transport/transport.ts';

@@ -18,7 +18,7 @@ import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { startProcesses } from '../../../src/hosts/executor/processes.ts';
 import { SECRET } from '../../../src/hosts/server/live.fixture.ts';
-import { createSeal, type NoteInit, type Opened } from '../../../src/node/member/wire/seal.ts';
+import { createSeal, type NoteInit, type Opened } from '../../../src/member/wire/seal.ts';
 import { NODE, startNode } from '../../../src/node/served-node.fixture.ts';
 import { listenOn } from '../../../src/server/listening.ts';
 import { beginRunning } from '../../../testing/running.ts';

@@ -1,13 +1,14 @@
 /** A node with a period: a member whose partners the node's strategy picks, and whose payload is the node's integer. */
-import { CallError, throwIfStopping } from '../../server/call-error.ts';
-import { adviseOnToken } from '../../transport/transport.ts';
-import type { TurnParts, Turns } from '../controller/turns.ts';
+
 import {
   createMember,
   type Member,
   type PartnerChoice,
   type ResolveSeed,
-} from '../member/index.ts';
+} from '../../member/index.ts';
+import { CallError, throwIfStopping } from '../../server/call-error.ts';
+import { adviseOnToken } from '../../transport/transport.ts';
+import type { TurnParts, Turns } from '../controller/turns.ts';
 import { COUNT_MODULUS } from '../state.ts';
 import { memberMetrics } from './metrics.ts';
 import { parsePeriod } from './period.ts';

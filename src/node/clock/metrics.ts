@@ -1,5 +1,5 @@
+import type { Member } from '../../member/index.ts';
 import type { Metric } from '../../server/telemetry/metrics.ts';
-import type { Member } from '../member/index.ts';
 import type { GossipNode } from '../node.ts';
 
 /** @param turns the periodic ones */

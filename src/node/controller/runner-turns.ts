@@ -8,6 +8,7 @@
  */
 import { throttleLog } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
+import type { Entries } from '../../member/store/entries.ts';
 import { CallError } from '../../server/call-error.ts';
 import {
   adviseOnToken,
@@ -19,7 +20,6 @@ import {
   type PeerReply,
   type PlainMessage,
 } from '../../transport/transport.ts';
-import type { Entries } from '../member/store/entries.ts';
 import { createRunSaver } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';
 import { createCallQueue } from './queue.ts';

@@ -1,10 +1,10 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { NodeClockSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import type { Saver } from '../../member/saved/saver.ts';
+import type { Entries } from '../../member/store/entries.ts';
 import type { Metric } from '../../server/telemetry/metrics.ts';
 import type { HttpTransport } from '../../transport/http.ts';
 import type { Counters, Failure, PeerMessage, PlainMessage } from '../../transport/transport.ts';
-import type { Saver } from '../member/saved/saver.ts';
-import type { Entries } from '../member/store/entries.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
 import type { OpenedStorage } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';

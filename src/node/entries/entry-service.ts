@@ -2,9 +2,9 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 import { quoted } from '../../base/text/index.ts';
+import { type Entries, MAX_STORE_BYTES } from '../../member/store/entries.ts';
+import type { Slot } from '../../member/store/store.ts';
 import type { NodeController } from '../controller/controller.ts';
-import { type Entries, MAX_STORE_BYTES } from '../member/store/entries.ts';
-import type { Slot } from '../member/store/store.ts';
 import { withStatus } from '../steps/statuses.ts';
 
 const MAX_PAGE_SIZE = 1000;

@@ -16,7 +16,7 @@ import {
   readCodeFiles,
   rejectUnsentImports,
 } from '../../../kubernetes/submit/code-files.ts';
-import { MAX_MEMBERS } from '../../../node/member/membership/membership.ts';
+import { MAX_MEMBERS } from '../../../member/membership/membership.ts';
 import type { Variables } from '../../../node/variables.ts';
 import { createPortVariables, createStrategyVariables } from '../../../runner/node-variables.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';

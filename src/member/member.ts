@@ -1,0 +1,119 @@
+/** Assembles a member. Each part is built from earlier ones only, and subscribes to what it needs of them. */
+import type { Counters, PeerTransport, SealedMessage } from '../transport/transport.ts';
+import { createBroadcast } from './broadcast.ts';
+import { createCalls } from './calls.ts';
+import { createHandOver } from './hand-over.ts';
+import { createGraph } from './membership/graph.ts';
+import { createMembers } from './membership/members.ts';
+import { createNeighbors, type Neighbors } from './membership/neighbors.ts';
+import type { ResolveSeed } from './membership/seeds.ts';
+import { createPartners } from './partners.ts';
+import { createReadiness } from './readiness.ts';
+import { createRepair } from './repair.ts';
+import { createJournal, type MemberStorage } from './saved/journal.ts';
+import type { Saver } from './saved/saver.ts';
+import type { MemberSettings, PartnerChoice, Payload } from './settings.ts';
+import { createEntries, type Entries } from './store/entries.ts';
+import { createStore } from './store/store.ts';
+import { createSeal, type NoteInit, type Opened } from './wire/seal.ts';
+import { createWire } from './wire/wire.ts';
+
+/** What a member is given beside its settings. */
+export interface Surroundings {
+  /** The member only sends on it. Its owner listens, and passes each request to `answer`. */
+  readonly transport: PeerTransport;
+  readonly resolveSeed: ResolveSeed;
+  /** Returns this member as others would list it, once that is known. */
+  readonly contact: () => string | undefined;
+  readonly choice: PartnerChoice;
+  /** All members of a cluster have one, or none. */
+  readonly payload?: Payload;
+  readonly storage?: MemberStorage;
+}
+
+export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
+  readonly entries: Entries;
+  readonly counters: Counters;
+  /** It saves after each call. Whoever writes an entry must await a save before acknowledging that. */
+  readonly saver?: Saver;
+  /** Returns the number of writes that it has kept since its start. */
+  countWrites(): number;
+  countBroadcasts(): number;
+  /** As `Partners.last`. */
+  lastPartner(): string;
+  /** As `Wire.answer`. */
+  answer(message: unknown): SealedMessage | null;
+  /** As `Readiness.check`. */
+  checkReadiness(): Promise<string | null>;
+  /** Makes the calls that should not wait for the first turn. */
+  start(): void;
+  /** Resolves when the calls of the turn have ended, whether or not they were answered. */
+  takeTurn(): Promise<unknown>;
+  /** Refuses writes, abandons the open calls, and hands the entries over within a deadline in milliseconds. */
+  stop(deadline: number): Promise<void>;
+}
+
+export function createMember(
+  { transport, resolveSeed, contact, choice, payload, storage }: Surroundings,
+  settings: MemberSettings,
+): Member {
+  const { name, peerToken = '', acceptedPeerToken, log } = settings;
+  const joins = settings.seeds.length > 0;
+  const stop = new AbortController();
+  const stopping = stop.signal;
+
+  const seal = createSeal(name, [peerToken, ...(acceptedPeerToken ? [acceptedPeerToken] : [])]);
+  const store = createStore(seal.origin, storage?.entries);
+  const wire = createWire(seal, transport, store, stopping, settings);
+  const repair = createRepair(store, wire, stopping);
+  const neighbors = createNeighbors(choice, settings);
+  const lower = { store, wire, repair, neighbors, stopping };
+  // Those that join read each other's addresses from the store.
+  const calls = createCalls({ ...lower, payload }, joins ? undefined : contact);
+  const parts = { ...lower, calls };
+  const membership = joins
+    ? createMembers(parts, contact, resolveSeed, settings)
+    : createGraph(parts, choice, settings);
+  const partners = createPartners(choice, neighbors, calls);
+  const readiness = createReadiness(parts, membership, settings);
+  const broadcast = createBroadcast(parts, membership);
+  const handOver = createHandOver(parts, membership);
+  const saver = storage && createJournal(storage, store, payload, log);
+  calls.onEnd(() => void saver?.save());
+
+  function respond(request: Opened): NoteInit {
+    partners.onRequest(request);
+    broadcast.onRequest(request);
+    if (stopping.aborted) handOver.onRequest(request);
+    const callsBack = !stopping.aborted && membership.onRequest(request);
+    const starting = !readiness.isReady();
+    return { ...calls.respond(request), ...repair.respond(request), callsBack, starting };
+  }
+
+  return {
+    entries: createEntries(store, stopping, settings),
+    counters: calls.counters,
+    saver,
+    failures: neighbors.failures,
+    answeredAt: neighbors.answeredAt,
+    countWrites: store.position,
+    countBroadcasts: broadcast.count,
+    lastPartner: partners.last,
+    checkReadiness: readiness.check,
+    start: membership.start,
+    takeTurn: () => Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.takeTurn()]),
+    answer(message) {
+      const reply = wire.answer(message, respond);
+      if (reply === null) calls.counters.refused++;
+      // Transports expect the reply at once.
+      else void saver?.save();
+      return reply;
+    },
+    async stop(deadline) {
+      if (stopping.aborted) return;
+      stop.abort();
+      const entries = await handOver.run(deadline);
+      if (entries > 0) log('no neighbor that stays has confirmed the last writes', { entries });
+    },
+  };
+}

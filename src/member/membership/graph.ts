@@ -1,0 +1,119 @@
+/**
+ * The neighbors of a node in a graph: those of its settings, without those that have left, and with callers that have
+ * answered a call. A request could be a replay, so only that answer makes a neighbor.
+ *
+ * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
+ */
+import { throttleLog } from '../../base/log.ts';
+import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
+import type { Parts } from '../parts.ts';
+import { createPeer, type Peer } from '../peer.ts';
+import type { MemberSettings, PartnerChoice } from '../settings.ts';
+import { isEntry } from '../store/entries.ts';
+import type { Opened } from '../wire/seal.ts';
+import { DROP_TURNS, MAX_MEMBERS, type Membership, RECONNECT_TURNS } from './membership.ts';
+
+export function createGraph(
+  { wire, neighbors: { peers, failures, add, remove }, calls }: Parts,
+  { adviceOnCallers }: PartnerChoice,
+  { neighbors, peerToken, nameOption, log }: MemberSettings,
+): Membership {
+  const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
+  /** Those to call back in the next turn. */
+  const callers = new Map<string, NamedAddress>();
+  /** The neighbors of the settings that have left, and will not call. */
+  const awaited = new Map<string, NamedAddress>();
+  const silentTurns = new WeakMap<Peer, number>();
+  const logThrottled = throttleLog(log);
+  let turn = 0;
+  let greeting: 'needless' | 'due' | 'done' = 'needless';
+
+  /** Returns why a caller that the settings lack cannot become a neighbor, or null if it can. */
+  function findObstacle(): string | null {
+    if (peerToken === undefined) return `to call it too, give both a ${nameOption('peerToken')}`;
+    if (adviceOnCallers !== undefined) return adviceOnCallers;
+    const isFull = peers.size + callers.size >= MAX_MEMBERS;
+    return isFull ? `this node already has ${MAX_MEMBERS} neighbors` : null;
+  }
+
+  function noteLeave({ sender, note }: Opened): void {
+    const { name } = sender;
+    const peer = peers.get(name);
+    if (peer === undefined) return;
+    // A leave may be a replay. It counts if the start that answered last sent it, or else if it is for this start.
+    const last = wire.lastReply(peer);
+    const isCurrent = last ? last.origin === sender.origin : note.repair?.origin === wire.origin;
+    if (!isCurrent) return;
+    remove(name);
+    // The next node at an address may have another name, under which its calls would not count.
+    const mayNotCall = !note.callsBack || sender.ownName !== undefined;
+    if (given.has(name) && mayNotCall) awaited.set(name, given.get(name)!);
+    log('a neighbor has left', { partner: name });
+  }
+
+  function noteCaller({ sender: { name }, note }: Opened): boolean {
+    const obstacle = given.has(name) || callers.has(name) ? null : findObstacle();
+    if (obstacle !== null) {
+      logThrottled(`answered an exchange from a node that is not in ${nameOption('neighbors')}`, {
+        partner: name,
+        advice: obstacle,
+      });
+      return false;
+    }
+    const caller = given.get(name) ?? parseNamedAddress(note.contact);
+    if (caller?.name === name) callers.set(name, caller);
+    return callers.has(name);
+  }
+
+  async function callBack(caller: NamedAddress): Promise<void> {
+    const peer = createPeer(caller);
+    const reason = await calls.toStranger(peer);
+    if (reason !== null && !awaited.has(peer.name))
+      logThrottled('a caller does not answer', { partner: peer.name, reason });
+    const stays = reason === null && wire.lastReply(peer)?.isLeaving === false;
+    if (!stays || peers.has(peer.name)) return;
+    awaited.delete(peer.name);
+    add(peer);
+    log(given.has(peer.name) ? 'a neighbor has returned' : 'a caller has become a neighbor', {
+      partner: peer.name,
+    });
+  }
+
+  function dropIfSilent(peer: Peer): void {
+    const turns = failures.has(peer.name) ? (silentTurns.get(peer) ?? 0) + 1 : 0;
+    silentTurns.set(peer, turns);
+    if (turns < DROP_TURNS || given.has(peer.name)) return;
+    remove(peer.name);
+    log('dropped a silent neighbor', { partner: peer.name });
+  }
+
+  wire.onReply((reply) => {
+    // It may have called, and become a second neighbor, before this node learned its name.
+    const { ownName } = reply.sender;
+    if (ownName !== undefined) remove(ownName);
+    if (reply.note.leaving) return noteLeave(reply);
+    // If one neighbor did not know this node, or knew that it had left, so do the others.
+    if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
+  });
+  return {
+    broadcasts: isEntry,
+    start() {},
+    listSeeds: async () => [],
+    leave: async () => [...peers.values()],
+    onRequest(request) {
+      if (request.note.leaving) noteLeave(request);
+      else if (!peers.has(request.sender.name)) return noteCaller(request);
+      return false;
+    },
+    takeTurn() {
+      peers.forEach(dropIfSilent);
+      if (++turn % RECONNECT_TURNS === 0) for (const entry of awaited) callers.set(...entry);
+      const made = [...callers.values()].map(callBack);
+      callers.clear();
+      if (greeting !== 'due') return Promise.all(made);
+      greeting = 'done';
+      const unmet = [...peers.values()].filter((peer) => !wire.lastReply(peer));
+      return Promise.all([...made, ...unmet.map((peer) => calls.toNeighbor(peer))]);
+    },
+  };
+}

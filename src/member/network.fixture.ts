@@ -1,0 +1,104 @@
+/** For tests: embedded nodes on a network in virtual time, which fails as a test wishes. */
+
+import type { EmbeddedNode, NodeServiceOptions } from '../node/options.ts';
+import { createService, WEB_PLATFORM } from '../node/service.ts';
+import type { PeerMessage, PeerReply, PeerTransport } from '../transport/transport.ts';
+import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
+import { inVirtualTime, type Owner, type VirtualTime } from './virtual-time.fixture.ts';
+
+/** The token of all nodes, unless a test gives another. */
+export const TOKEN = 'the-token-of-this-cluster';
+
+/** One start of a node. */
+export interface TestNode extends EmbeddedNode, Owner {
+  readonly name: string;
+  /** Each as its message and the JSON of its fields. */
+  readonly lines: string[];
+}
+
+/** A request between two hosts. */
+export interface Sent {
+  readonly from: string;
+  readonly to: string;
+  readonly message: PeerMessage;
+}
+
+/** A node's host is its name, unless its options have another in `host`. */
+export type TestOptions = Partial<NodeServiceOptions> & { host?: string; skew?: number };
+
+/** The network. A test may set its faults at any time. */
+export type Network = ReturnType<typeof createNetwork>;
+
+/** Runs a test on a new network. Its nodes end with it. */
+export function withNetwork<Result>(use: (network: Network) => Promise<Result>, seed = 1) {
+  return inVirtualTime(seed, (time) => use(createNetwork(time)));
+}
+
+function createNetwork(time: VirtualTime) {
+  const hosts = new Map<string, { owner: Owner; answer: Parameters<PeerTransport['listen']>[1] }>();
+  const wire: Owner = { skew: 0 };
+  const network = {
+    ...time,
+    start,
+    deliver,
+    sent: [] as Sent[],
+    /** Whether a request vanishes. Replies pass, as through a firewall. */
+    isCut: (_from: string, _to: string): boolean => false,
+    /** The probability with which a request or a reply vanishes. */
+    loss: 0,
+    delay: (): number => 10,
+    /** Returns the host that a call to a name reaches. */
+    route: (name: string): string => name,
+  };
+
+  /** Returns undefined if nothing listens there. */
+  function deliver({ to, message }: Omit<Sent, 'from'>): PeerMessage | null | undefined {
+    const host = hosts.get(to);
+    if (host === undefined || host.owner.isDead) return undefined;
+    return time.runAs(host.owner, () => host.answer(message));
+  }
+
+  function exchange(owner: Owner, request: Sent): Promise<PeerReply> {
+    const { promise, resolve } = Promise.withResolvers<PeerReply>();
+    const timer = setTimeout(() => resolve({ kind: 'lost', reason: 'late' }), EXCHANGE_DEADLINE);
+    function transmit(receiver: Owner, arrive: () => void): void {
+      if (Math.random() >= network.loss) time.schedule(receiver, arrive, network.delay());
+    }
+    network.sent.push(request);
+    if (network.isCut(request.from, request.to)) return promise;
+    transmit(wire, () => {
+      const message = deliver(request);
+      transmit(owner, () => {
+        clearTimeout(timer);
+        if (message) resolve({ kind: 'reply', message });
+        else resolve({ kind: 'unreachable', reason: 'refused', isRefused: message === null });
+      });
+    });
+    return promise;
+  }
+
+  async function start(name: string, given: TestOptions): Promise<TestNode> {
+    const { host = name, skew = 0, ...options } = given;
+    const owner = { name, skew, lines: [] as string[] };
+    const transport: PeerTransport = {
+      async listen(_, answer) {
+        hosts.set(host, { owner, answer });
+        return { close: async () => void hosts.delete(host) };
+      },
+      exchange: (neighbor, message, _, address) =>
+        exchange(owner, { from: host, to: network.route(address?.host ?? neighbor), message }),
+    };
+    const log = (line: string, fields) => owner.lines.push(`${line} ${JSON.stringify(fields)}`);
+    const all = { name, period: '1s', peerToken: TOKEN, transport, log, ...options };
+    await time.pass(0);
+    const node = await time.runAs(owner, () => createService(all, WEB_PLATFORM));
+    await time.pass(0);
+    return Object.assign(owner, node, {
+      put: (key: string, value: string) => time.runAs(owner, () => node.put(key, value)),
+      delete: (key: string) => time.runAs(owner, () => node.delete(key)),
+      close: () => time.runAs(owner, node.close),
+    });
+  }
+
+  return network;
+}

@@ -1,0 +1,20 @@
+import type { NamedAddress } from '../transport/names.ts';
+
+/**
+ * Another node at one address. Each part of a member keeps what it knows of a peer under this object, so a new object
+ * starts afresh, and all is forgotten with the old one. To forget costs only bytes.
+ */
+export interface Peer extends NamedAddress {
+  /** A seed may have any name. */
+  readonly isSeed?: boolean;
+}
+
+export function createPeer({ name, address }: NamedAddress): Peer {
+  return { name, address };
+}
+
+/** Removes up to so many random peers from a list, and returns them. */
+export function drawPeers(peers: Peer[], count: number): Peer[] {
+  const take = () => peers.splice(Math.floor(Math.random() * peers.length), 1);
+  return Array.from({ length: count }, take).flat();
+}

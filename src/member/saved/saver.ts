@@ -1,0 +1,90 @@
+/** The order and the deadline of a node's saves. */
+import type { Log } from '../../base/log.ts';
+
+/** How long callers wait for a save, in milliseconds. */
+export const SAVE_DEADLINE = 5000;
+const FAILURE = 'the node could not save its state';
+
+/** Keeps one text for one node. Only one instance of the node may use it at a time. */
+export interface NodeStorage {
+  /** Returns the text that was saved last, or null or undefined if there is none. It is called once, at the start. */
+  load(): string | null | undefined | Promise<string | null | undefined>;
+  /** Replaces the text. If it returns a promise, a write waits up to 5 s for it, and the next call until it settles. */
+  save(state: string): unknown;
+  /** Adds to the end of the text, in place of most calls of `save`. A crash may leave any beginning of the addition. */
+  append?(text: string): unknown;
+}
+
+/** Saves the state of a node, one save at a time. */
+export interface Saver {
+  /**
+   * Saves the current state, unless it has not changed. Calls that arrive during a save share the next one. Logs a
+   * failure, and then resolves to false. While a save is overdue, it does so at once, so callers cannot fill the heap.
+   */
+  save(): Promise<boolean>;
+  /** Whether the latest save has failed, or is overdue. */
+  isFailing(): boolean;
+}
+
+/**
+ * @param write saves the state that the node has when it is called
+ * @param revision differs between all states that are worth a save. With null, any may be
+ * @param isSaved whether the storage has the state that the node has now
+ */
+export function createSaver(
+  write: () => Promise<void>,
+  revision: () => string | null,
+  isSaved: boolean,
+  log: Log,
+): Saver {
+  /** The latest save, unless it has failed. */
+  let latest = isSaved ? { revision: revision(), done: Promise.resolve(true) } : null;
+  let next: PromiseWithResolvers<boolean> | null = null;
+  let queue = Promise.resolve();
+  let status: 'working' | 'failed' | 'overdue' = 'working';
+
+  function save(): Promise<boolean> {
+    if (status === 'overdue') return Promise.resolve(false);
+    if (latest !== null && latest.revision !== null && latest.revision === revision())
+      return latest.done;
+    if (next === null) queue = queue.then(saveNext);
+    next ??= Promise.withResolvers();
+    return next.promise;
+  }
+
+  async function tryToWrite(): Promise<boolean> {
+    try {
+      await write();
+      return true;
+    } catch (error) {
+      log(FAILURE, { problem: `${error}` });
+      return false;
+    }
+  }
+
+  async function saveNext(): Promise<void> {
+    if (next === null) return;
+    const { promise, resolve } = next;
+    next = null;
+    const attempt = { revision: revision(), done: promise };
+    latest = attempt;
+    // No other save begins meanwhile, because this one could end after all, and replace it with an older state.
+    const timer = setTimeout(() => {
+      status = 'overdue';
+      log(FAILURE, { problem: `the storage has not answered in ${SAVE_DEADLINE} ms` });
+      resolve(false);
+      next?.resolve(false);
+      next = null;
+    }, SAVE_DEADLINE);
+    const hasSucceeded = await tryToWrite();
+    clearTimeout(timer);
+    const wasOverdue = status === 'overdue';
+    status = hasSucceeded ? 'working' : 'failed';
+    latest = hasSucceeded ? { ...attempt, done: Promise.resolve(true) } : null;
+    resolve(hasSucceeded);
+    // The calls in the meantime have asked for no save.
+    if (wasOverdue && hasSucceeded) void save();
+  }
+
+  return { save, isFailing: () => status !== 'working' };
+}
