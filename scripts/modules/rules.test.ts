@@ -46,6 +46,16 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/strategies/up.ts → src/simulator/model/notation/to-flags.ts',
   ],
   [
+    'member may not import',
+    { 'src/member/up.ts': "import type { Node } from '../node/node.ts';", 'src/node/node.ts': '' },
+    'src/member/up.ts → src/node/node.ts',
+  ],
+  [
+    'a member is given its partner choice and its requests',
+    { 'src/member/log.ts': "import '../server/http/log.ts';", 'src/server/http/log.ts': '' },
+    'src/member/log.ts → src/server/http/log.ts',
+  ],
+  [
     'runner may not import',
     { 'src/runner/up.ts': "import '../hosts/host.ts';", 'src/hosts/host.ts': '' },
     'src/runner/up.ts → src/hosts/host.ts',
