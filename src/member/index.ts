@@ -13,7 +13,7 @@
  * the owner's partner choice picks. A call may carry one integer of the owner each way: the payload.
  *
  * **Broadcast** (broadcast.ts). A new write goes out at once. In a cluster that members join, the writer calls all of
- * them. In a graph, each node passes it on to its other neighbors. Nothing is sent twice, and the rate is limited.
+ * them. In a graph, each node passes it on to its other neighbors. Each call is tried once, and the rate is limited.
  *
  * **Anti-entropy** (repair.ts). If the hashes differ in any other call, the two stores are repaired by push and pull,
  * in pages. Heads, the highest sequence number without a gap for each origin, leave out what the receiver has. This

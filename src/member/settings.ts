@@ -1,4 +1,3 @@
-/** What a member is given. */
 import type { PeerSettings } from '../transport/transport.ts';
 
 /** The node service's options of the same names describe the fields. */

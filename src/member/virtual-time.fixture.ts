@@ -22,7 +22,6 @@ const START = Date.UTC(2026, 0);
 /** Set within a test. Test files share a process, so a timer that another one has left must not draw from the seed. */
 const isVirtual = new AsyncLocalStorage<true>();
 
-/** Runs a test in virtual time. */
 export async function inVirtualTime<Result>(
   seed: number,
   use: (time: VirtualTime) => Promise<Result>,

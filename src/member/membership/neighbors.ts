@@ -19,7 +19,6 @@ export interface Neighbors {
   /** Adds a neighbor, or moves it to another address. */
   add(peer: Peer): void;
   remove(name: string): void;
-  /** Records the outcome of a call. */
   report(peer: Peer, outcome: PeerReply<unknown>): void;
 }
 

@@ -2,7 +2,6 @@
 import type { Neighbor } from '../../transport/names.ts';
 import type { Opened } from './seal.ts';
 
-/** The own names of such neighbors. */
 export interface Aliases {
   /** Whether a neighbor has last answered with a name of its own. */
   has(neighbor: string): boolean;
