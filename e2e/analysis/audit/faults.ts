@@ -66,7 +66,6 @@ export const FORMS: Readonly<Record<FaultKind, readonly Form[]>> = {
   rollingRestart: [rollout],
 };
 
-/** The declared kinds of faults. */
 export const FAULT_KINDS = Object.keys(scheduleEntry.shape) as FaultKind[];
 // The flag --churn only takes durations.
 const NOT_IN_ROUNDS = ['churn', ...TIMED_ONLY_FAULTS.map((path) => path.join())];

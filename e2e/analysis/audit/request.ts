@@ -24,7 +24,6 @@ export interface Request {
 }
 
 const TIMED = Object.keys(TIMED_PROTOCOLS);
-/** The declared membership protocols. */
 export const MEMBERSHIPS = TIMED.filter((name) => isMembership(TIMED_PROTOCOLS[name]));
 const STACKS = TIMED.filter((name) => !MEMBERSHIPS.includes(name)).flatMap((name) =>
   MEMBERSHIPS.map((membership) => `${name}+${membership}`),
@@ -117,7 +116,6 @@ export function withFlags(request: Request, flags: Flags): Request {
   return { ...request, flags: { ...request.flags, ...flags } };
 }
 
-/** Returns the arguments of a request. */
 export function toArguments({ graph, flags, faults }: Request): string[] {
   const entries = [...Object.entries(flags), ...faults.map(({ kind, value }) => [kind, value])];
   const words = entries.flatMap(([name, values = []]) =>

@@ -68,7 +68,6 @@ function readEvents(file: string) {
   };
 }
 
-/** Reads the trace of a run. */
 export function readTrace(file: string, run: Run) {
   const events = readEvents(file);
   const nodes = [...Array(run.nodes).keys()];

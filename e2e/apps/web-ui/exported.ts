@@ -15,7 +15,6 @@ import type { SimulationService } from '../../../src/base/gen/gossip/v1/simulati
 import { launchChromium } from '../../../testing/chromium.ts';
 import { ringGraphml } from './ring-graphml.ts';
 
-/** A stored run. */
 interface Stored {
   readonly place: { folder: string; graph: string; execution: number; run: number };
   /** Values by round from the start, and by node. */

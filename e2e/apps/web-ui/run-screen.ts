@@ -70,7 +70,6 @@ export async function saidAt(page: Page, beginning: string): Promise<Said> {
   return said(page);
 }
 
-/** Returns the link to a run. */
 export function runLink(folder: string, graph: string, run = 1, more = ''): string {
   return `#/run?simulation=${folder}&graph=${graph}&execution=1&run=${run}${more}`;
 }

@@ -24,8 +24,8 @@ import { openTab, type Tab, WIDE } from './tab.ts';
 
 /** Duration of a measurement of frames, in milliseconds. */
 const WHILE = 5000;
-const FOLLOWERS = 30;
 /** Number of pages that follow a simulation. */
+const FOLLOWERS = 30;
 const MUCH_LONGER = 120_000;
 /** Number of plays without followers, and with them, alternately. */
 const TIMES = 3;

@@ -15,7 +15,6 @@ async function startPair(elmHost: string, ashHost: string, shared = {}) {
   return nodes;
 }
 
-/** The cases, by title. */
 export const ADDRESS_CASES = {
   async 'a node whose own name resolves to loopback answers on both families, and logs where'() {
     setUpMachine(['192.0.2.1', '2001:db8::2'], ['127.0.1.1 ash elm']);

@@ -63,7 +63,6 @@ function listHandshakeCases(transport: string, address: string) {
   };
 }
 
-/** The cases, by title. */
 export const NAME_CASES = {
   async 'SIGTERM ends a node while its name server hangs'() {
     setUpMachine();

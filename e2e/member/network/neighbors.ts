@@ -22,7 +22,6 @@ async function startFlakyProxy(port: number, target: number): Promise<void> {
   await once(proxy.listen(port, '127.0.0.1'), 'listening');
 }
 
-/** The cases, by title. */
 export const NEIGHBOR_CASES = {
   async "a node takes nothing from another node at a named neighbor's address"() {
     setUpMachine();

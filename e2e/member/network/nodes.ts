@@ -17,7 +17,6 @@ const DEFAULTS = {
 
 let nextPort = 8000;
 
-/** Waits until a condition holds. */
 export async function until(holds: () => unknown): Promise<void> {
   while (!(await holds())) await sleep(20);
 }

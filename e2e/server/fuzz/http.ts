@@ -6,7 +6,6 @@ import {
   packed,
 } from '../../../src/server/http/http2-frames.fixture.ts';
 
-/** Returns a request as bytes. */
 export interface Request {
   readonly method: string;
   readonly path: string;

@@ -188,7 +188,6 @@ export function hostileGraph(stage: Stage): Promise<string[]> {
   });
 }
 
-/** Drops a file on the page. */
 export async function drop(page: Page, name: string, content: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
     ([name, content]) => {

@@ -50,7 +50,6 @@ export function scrubWithin(page: Page, frames: number): Promise<void> {
   }, frames);
 }
 
-/** Records the frames during an action. */
 export async function framesDuring(page: Page, act: () => Promise<void>): Promise<Frames> {
   const frames = await page.evaluateHandle(() => {
     const frames: number[] = [];

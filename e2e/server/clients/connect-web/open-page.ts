@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { Said } from './page.ts';
 
-/** An open page. */
 export interface Tab {
   /** Output of the page so far. */
   readonly said: readonly Said[];

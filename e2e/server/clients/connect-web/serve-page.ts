@@ -3,7 +3,6 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
-/** A served page. */
 export interface ServedPage {
   /** Origin of the page, such as http://127.0.0.1:40123. */
   readonly origin: string;
