@@ -61,12 +61,8 @@ function timeStudies(): void {
   }
   compare('100 runs on 1,000,000 nodes', 1, () => run(large, '--repetitions', '100'));
   if (existsSync(PUBLISHED)) {
-    compare('published groups', 3, () => [
-      'e2e/simulator/published/check.ts',
-      PUBLISHED,
-      '--jobs',
-      '1',
-    ]);
+    // Another checkout may have the script in another folder.
+    compare('published groups', 3, () => ['--run', 'published', '--', PUBLISHED, '--jobs', '1']);
   } else console.log(`${PUBLISHED} is missing: the published groups are not timed`);
 }
 
