@@ -193,6 +193,8 @@ export async function startExecutor(
   files: readonly string[],
 ) {
   const flags = `${COMMON} --seed 1 ${row.flags}`.trim().split(' ');
+  // rounds.c draws one source for all runs.
+  if (row.c !== undefined) flags.push('--redraw', 'graph');
   const child = fork(EXECUTOR, [checkout, ...files, ...flags], {
     cwd: HERE,
     serialization: 'advanced',
