@@ -2,7 +2,6 @@
 /** Logs a message with machine-readable fields. */
 export type Log = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
 
-/** Logs JSON lines to standard error. */
 export const jsonLog: Log = (message, fields) => console.error(jsonLine(message, fields));
 
 /** Formats a log entry as one line of JSON, without the trailing newline. */

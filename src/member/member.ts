@@ -18,7 +18,6 @@ import { createStore } from './store/store.ts';
 import { createSeal, type NoteInit, type Opened } from './wire/seal.ts';
 import { createWire } from './wire/wire.ts';
 
-/** What a member is given beside its settings. */
 export interface Surroundings {
   /** The member only sends on it. Its owner listens, and passes each request to `answer`. */
   readonly transport: PeerTransport;
@@ -39,11 +38,8 @@ export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
   /** Returns the number of writes that it has kept since its start. */
   countWrites(): number;
   countBroadcasts(): number;
-  /** As `Partners.last`. */
   lastPartner(): string;
-  /** As `Wire.answer`. */
   answer(message: unknown): SealedMessage | null;
-  /** As `Readiness.check`. */
   checkReadiness(): Promise<string | null>;
   /** Makes the calls that should not wait for the first turn. */
   start(): void;

@@ -33,7 +33,6 @@ export interface Repair {
   run(peer: Peer, first: Opened, signal: AbortSignal): Promise<PeerReply<Opened>>;
   /** Notes that the two stores were equal at these positions. */
   skip(peer: Peer, positions: Omit<Cursor, 'origin'>): void;
-  /** As `Cursor.pushed`. */
   pushed(peer: Peer): number;
   /** Returns what the reply to a request says about the store. */
   respond(request: Opened): NoteInit;

@@ -62,7 +62,6 @@ export interface ConnectedNode<State = NodeState> {
   readonly state: State;
 }
 
-/** How to call a node. */
 export interface NodeCallSettings
   extends Pick<CallerSettings, 'peerDescription' | 'deadline' | 'credentials'> {
   /** The deadline of the first call, in milliseconds. Default: `deadline`. */
@@ -183,7 +182,6 @@ export async function allOrClose<Node extends { readonly client: NodeClient }>(
   throw failure.reason;
 }
 
-/** Closes the clients of these nodes. */
 export function closeAll(nodes: readonly { readonly client: NodeClient }[]): void {
   for (const node of nodes) node.client.close();
 }

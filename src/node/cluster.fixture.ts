@@ -5,9 +5,7 @@ import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { type ServedNode, serveNode } from './serve-node.ts';
 import { createService } from './service.ts';
 
-/** For tests: the peer token of a cluster's nodes. */
 export const PEER_TOKEN = 'fedcba9876543210fedc';
-/** For tests: a value of the largest size. */
 export const LARGEST = 'x'.repeat(64 * 1024);
 
 type Options = Partial<NodeServiceOptions>;
@@ -73,7 +71,6 @@ export async function callJson(
   return (await ('fetch' in node ? node.fetch(request) : fetch(request))).json();
 }
 
-/** For tests: returns the error of a call that must fail. */
 export function errorOf(call: Promise<unknown>): Promise<Error & { code?: unknown }> {
   return call.then(
     () => Promise.reject(new Error('the call has succeeded')),

@@ -1,9 +1,6 @@
-/** The values that a node has had. */
-
 /** A value, and the number of exchanges in the run after which the node first had it. */
 export type Change = readonly [participations: number, value: number];
 
-/** See `createValueHistory`. */
 export type ValueHistory = ReturnType<typeof createValueHistory>;
 
 /**

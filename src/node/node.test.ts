@@ -25,7 +25,6 @@ const EXAMPLES = fileURLToPath(new URL('../../examples/strategies', import.meta.
 const STRATEGIES = openStrategies([EXAMPLES]);
 const SEED = 2 ** 40 + 7;
 
-/** Returns invented measures of a graph. */
 function measuresOf(graph: Graph) {
   const random = sequence(deriveKey([3]));
   const scores = () => Float64Array.from({ length: graph.nodeCount }, random);

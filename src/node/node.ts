@@ -13,7 +13,6 @@ import type { NodeWeights } from './weights.ts';
 /** The settings that a runner may change when it begins a simulation. */
 export interface SimulationSettings
   extends Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index' | 'value'> {
-  /** Identifies the runner. */
   readonly runnerId?: string;
   /** The number of runs to skip. Default: 0. */
   readonly skippedRuns?: number;
@@ -42,7 +41,6 @@ export interface GossipNode extends Pick<Picker, 'lastPick'> {
   readonly seed: number;
   /** Returns the id of the runner that configured it last, or an empty string. */
   runnerId(): string;
-  /** Returns the position of the current run. */
   position(): RunPosition;
   /** Returns the number of its turns since the last reset. */
   turns(): number;
@@ -65,7 +63,6 @@ export interface GossipNode extends Pick<Picker, 'lastPick'> {
   neighbors(): readonly string[];
   /** Replaces its neighbors. Only a strategy knows the layout of what it has learned, so it begins anew. */
   setNeighbors(names: readonly string[]): void;
-  /** Whether a neighbor has this name. */
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. Empty if it has none. */
   pick(): string;

@@ -25,7 +25,6 @@ export interface Platform {
   /** Looks up a seed for that transport. */
   readonly resolveSeed?: ResolveSeed;
   readonly postExchange: PostExchange;
-  /** Returns the storage of `stateFile`. */
   openStateFile(settings: NodeSettings): NodeStorage;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Algorithms;
@@ -33,7 +32,6 @@ export interface Platform {
   readonly formatMetrics?: typeof metricsText;
 }
 
-/** A node that answers its neighbors. */
 export interface OpenedNode {
   readonly settings: NodeSettings;
   readonly platform: Platform;

@@ -23,7 +23,6 @@ interface Meeting {
   readonly isInitiator: boolean;
   /** The number of the node's turns in this run. */
   readonly turns: number;
-  /** Whether it changed the node's value. */
   readonly hasChanged: boolean;
   /** The value with which the node entered the exchange, and the one that both nodes took from it. */
   readonly own: number;

@@ -33,10 +33,8 @@ const STOP_DEADLINE = 8000;
  */
 const MIN_DRAIN_MS = 200;
 
-/** The options of a node, with the port for its callers. */
 export type ServeOptions = NodeServiceOptions & { readonly port: number };
 
-/** A node on its two ports. */
 export interface ServedNode {
   readonly controller: NodeController;
   readonly port: number;

@@ -35,7 +35,6 @@ export function testInTime(what: string, body: () => Promise<void>): void {
   test(what, () => within(what, body()));
 }
 
-/** For tests: the log of a node. */
 export type LoggedLines = { message: string; fields: Readonly<Record<string, unknown>> }[];
 
 /** For tests: options of a node. `addressOf` finds neighbors that start later, on ports that are not known yet. */

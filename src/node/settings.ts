@@ -146,7 +146,6 @@ function checkPeerToken(input: unknown): string | null {
   return 'is not a token: it must be one or more ASCII characters, without spaces or line breaks';
 }
 
-/** Checks the value of a node. */
 export const checkValue: Check = integer(MIN_VALUE, MAX_VALUE);
 
 const MAX_INDEX = 2 ** 32 - 1;

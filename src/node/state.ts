@@ -5,7 +5,6 @@ import { PLANNED } from '../strategies/builtin/timetable.ts';
 /** The counts of `NodeState` are uint32, which a node on its own clock can outgrow. */
 export const COUNT_MODULUS = 2 ** 32;
 
-/** Returns the probability with which a node picks each of its neighbors. */
 export function pickProbabilities(neighbors: readonly { readonly weight: number }[]): number[] {
   const sum = neighbors.reduce((sum, { weight }) => sum + weight, 0);
   return neighbors.map(({ weight }) => (sum > 0 ? weight / sum : 1 / neighbors.length));
@@ -31,7 +30,6 @@ export function haveClocks(nodes: readonly NodeState[]): boolean {
   return nodes.every(({ clock }) => clock !== undefined);
 }
 
-/** Returns the smallest value of the nodes. */
 export function findMinimum(nodes: readonly NodeState[]): number {
   return nodes.reduce((minimum, { value }) => Math.min(minimum, value), Infinity);
 }

@@ -224,7 +224,6 @@ export const OPTION_VARIABLES: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** Environment variables, by name. */
 export type Variables = Readonly<Record<string, string>>;
 
 /**

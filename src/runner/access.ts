@@ -41,7 +41,6 @@ export function listAccessCommands(
   ];
 }
 
-/** Returns the content of the file of headers for `formatCurlCommand`. */
 export function formatCurlHeaders(token: string): string {
   return `${TOKEN_HEADER}: ${token}\ncontent-type: application/json\n`;
 }

@@ -16,7 +16,6 @@ import type { ListedNode } from './environment.ts';
 import { permanentFailure } from './processes/retry.ts';
 import type { DrivenNode, SimulationNode } from './simulation.ts';
 
-/** How to reach the nodes of NODES. */
 export interface ListedNodeSettings
   extends Partial<Pick<NodeCallSettings, 'deadline' | 'credentials' | 'signal'>> {
   /** The port of a node whose entry has none. */

@@ -43,7 +43,6 @@ export interface NodeSetup extends RunSettings {
 export interface DriverSettings extends RetrySettings {
   /** Returns the nodes in the order of their turns. It is called before the first run, and after each failure. */
   connect(): Promise<readonly DrivenNode[]>;
-  /** As `NodeProvider.explain`. */
   explain?(error: unknown): Promise<unknown>;
   readonly signal: AbortSignal;
 }

@@ -17,7 +17,6 @@ import { createView } from '../strategies/view.ts';
 export interface NodeAddress {
   /** The name or address at which the other nodes and the runner reach it. */
   readonly host: string;
-  /** The port for its callers. */
   readonly port: number;
   readonly peerPort: number;
 }
@@ -104,7 +103,6 @@ function listNeighbors({ offsets, neighbors }: Graph, node: number): Uint32Array
   return neighbors.subarray(offsets[node], offsets[node + 1]);
 }
 
-/** Returns the variables with which a node listens at an address. */
 export function createPortVariables({ host, port, peerPort }: NodeAddress): Variables {
   return {
     GRPC_PORT: `${port}`,

@@ -31,7 +31,6 @@ interface Simulated {
   readonly rows: readonly RunRow[];
   readonly error: unknown;
   readonly notices: readonly string[];
-  /** The texts of the objects by key. */
   readonly texts: Readonly<Record<string, string>>;
   readonly files: readonly string[];
 }

@@ -10,7 +10,6 @@ export interface NodeSimulation {
   /** The results folder, `<name>-<id>`. */
   readonly folder: string;
   readonly source: Pick<GraphSource, 'name' | 'graph' | 'adjacencyText'>;
-  /** The algorithm of the nodes. */
   readonly algorithm: string;
   /** The combinations of parameters, in the order in which the nodes use them. */
   readonly executions: readonly Parameters[];
@@ -30,7 +29,6 @@ export interface NodeSimulation {
 /** A node that a runner drives. `state` is null for a node of the original Python implementation. */
 export type DrivenNode = ConnectedNode<NodeState | null>;
 
-/** A node of a simulation. */
 export interface SimulationNode extends DrivenNode {
   /** Its id in the graph. */
   readonly number: number;

@@ -1,7 +1,6 @@
 import { inputError } from '../base/errors/index.ts';
 import { redactUrl } from '../base/text/index.ts';
 
-/** The address of a host. */
 export interface Address {
   /** A name, an IPv4 address, or an IPv6 address without brackets. */
   readonly host: string;

@@ -49,14 +49,12 @@ export type Unary<M extends DescMethod> = (
   deadline?: number,
 ) => Promise<MessageShape<M['output']>>;
 
-/** A bidirectional stream of a service. */
 export interface Stream<M extends DescMethod> {
   write(request: MessageInitShape<M['input']>): void;
   /** Closes the stream immediately, without a call to `onEnd`. */
   cancel(): void;
 }
 
-/** Listeners for a stream. */
 export interface StreamEvents<M extends DescMethod> {
   onAnswer(answer: MessageShape<M['output']>): void;
   /** Called when the stream ends, with an error that says why it ended. */
@@ -71,7 +69,6 @@ export interface Caller {
   close(): void;
 }
 
-/** Settings of a caller. */
 export interface CallerSettings {
   /** Describes the called host in error messages, such as "the host at 10.0.0.7:50051". */
   readonly peerDescription: string;

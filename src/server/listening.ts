@@ -6,7 +6,6 @@ import { type Address, formatAddress, removeBrackets } from './address.ts';
 /** All addresses of a machine: those of IPv6 and IPv4, or only the latter if the kernel has no IPv6. */
 export const ANY_ADDRESS = '::';
 
-/** The address and port to listen on. */
 export interface Listening {
   /** An address, with or without brackets, or a host name. Defaults to all addresses of this machine. */
   readonly host?: string;
@@ -92,7 +91,6 @@ function findOwnSetting(address: string, port: number): Message | undefined {
   return undefined;
 }
 
-/** Whether an address stands for all addresses of a machine. */
 export function isWildcard(address: string): boolean {
   return address === ANY_ADDRESS || address === '0.0.0.0';
 }

@@ -18,7 +18,6 @@ export function timedTest(title: string, body: () => Promise<void>): void {
   test(title, () => within(title, body()));
 }
 
-/** For tests: waits until a condition holds. */
 export async function until(holds: () => unknown): Promise<void> {
   while (!(await holds())) await sleep(5, undefined, { ref: false });
 }

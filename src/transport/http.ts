@@ -29,7 +29,6 @@ const NO_TCP: PeerReply = {
   reason: 'it has no URL, and this node has no TCP port',
 };
 
-/** An exchange as an HTTP request. */
 export interface ExchangeRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;

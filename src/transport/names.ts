@@ -51,7 +51,6 @@ export function readEndpoint(text: string): Endpoint | null {
   }
 }
 
-/** A neighbor of the settings. */
 export interface Neighbor extends NamedAddress {
   /** Whether it is given only by its address, which then serves as its name here. */
   readonly hasAnyName?: boolean;

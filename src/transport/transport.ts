@@ -90,7 +90,6 @@ export interface PeerSettings extends Contacts {
   readonly nameOption: (option: string) => string;
 }
 
-/** A node's end of a transport. */
 export interface PeerListener {
   /** The port on which it listens, if the transport has ports. */
   readonly port?: number;

@@ -15,12 +15,10 @@ export interface NamedGraph {
   readonly names: readonly string[] | null;
 }
 
-/** Returns the name of a node. */
 export function nameOf({ names }: NamedGraph, node: number): string {
   return names?.[node] ?? String(node);
 }
 
-/** Returns the neighbors of a node with their weights. */
 export function toNeighborMessages(
   named: NamedGraph,
   node: number,

@@ -178,7 +178,6 @@ function fromBehaviorMessage({
   };
 }
 
-/** Maximum length of `Behavior.settings`. */
 const MAX_SETTINGS_LENGTH = 10_000;
 
 function parseBehaviorSettings(json: string): object {

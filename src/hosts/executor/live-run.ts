@@ -204,7 +204,6 @@ function computeClockUncertainty(links: Links, offsets: readonly number[]): numb
   return Math.ceil(max);
 }
 
-/** The streams of one run to all hosts. */
 interface Streams {
   /**
    * Sends each host the request that `createStep` returns for it, and waits until every host has sent a response of the

@@ -35,7 +35,6 @@ interface ProcessState {
   readonly isTaken: boolean;
 }
 
-/** Maximum number of processes to name in an error message. */
 const MAX_NAMED = 3;
 /** The interval between liveness checks, as a fraction of the response timeout. */
 const CHECK_INTERVAL_FRACTION = 1 / 5;

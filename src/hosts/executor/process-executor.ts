@@ -16,7 +16,6 @@ import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
 
-/** How nodes are distributed over local processes. */
 export interface ProcessSettings extends Sharing, RetrySettings {
   /** Extra arguments for the hosts that this program starts, such as directories with custom code. */
   readonly hostArguments?: readonly string[];

@@ -17,9 +17,7 @@ export interface Processes {
   kill(): Promise<void>;
 }
 
-/** Processes that this program has started. */
 export interface StartedProcesses extends Processes {
-  /** The token that authenticates calls to these processes. */
   readonly token: string;
 }
 

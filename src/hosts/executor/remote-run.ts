@@ -27,7 +27,6 @@ interface HostTraffic {
    * advance counts only once the run has used it.
    */
   readonly bytes: number;
-  /** Number of exchanges that were retried. */
   readonly retries: number;
   /** Histogram of how long exchanges took, in microseconds. */
   readonly latencies: Histogram;
@@ -45,7 +44,6 @@ export interface RemoteRun extends Omit<Host, 'configure' | 'stop'> {
   traffic(): HostTraffic;
 }
 
-/** Settings shared by all concurrent runs on the same hosts. */
 export interface RunsSettings {
   readonly configuration: HostConfiguration;
   /** The nodes of each process. */
@@ -61,11 +59,9 @@ export interface RunsSettings {
     request: { lane: number; repetition: number; firstRound: number; rounds: number },
     start: readonly number[],
   ): Promise<proto.PlayResponse[]>;
-  /** Returns the name of a process for error messages. */
   nameOf(process: number): string;
 }
 
-/** The number of finished runs, and their total number of rounds. */
 interface RoundTotals {
   runs: number;
   rounds: number;
@@ -208,7 +204,6 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   };
 }
 
-/** Formats a range of rounds for error messages. */
 export function formatRounds(first: number, count: number): string {
   return count === 1 ? `round ${first}` : `rounds ${first} to ${first + count - 1}`;
 }

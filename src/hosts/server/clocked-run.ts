@@ -35,7 +35,6 @@ export interface ClockedRun {
    * `time` is more than a minute from now.
    */
   start(time: number): boolean;
-  /** Handles a message from a peer. */
   readonly receive: MessageHandler;
   /** Waits until the run ends or the timeout expires. Returns whether the run is over, and throws if it has failed. */
   wait(milliseconds: number): Promise<boolean>;

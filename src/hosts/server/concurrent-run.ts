@@ -40,17 +40,14 @@ export interface ConcurrentRun {
   runRounds(request: PlayRequest): Promise<RoundsWithTraffic>;
   /** Returns the values of a node of this process after each round. See `SimulationHost.history`. */
   history(node: number): Float64Array;
-  /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
   /** Fails the rounds in progress, and rejects the peers' exchange requests that are waiting for their turn. */
   abandon(reason: RefusalReason, message: string): void;
 }
 
-/** Settings and listeners that all concurrent runs share. */
 export interface ConcurrentRunSettings {
   readonly configured: Configured;
   readonly transport: Transport;
-  /** Called when a run begins. */
   readonly onBegin: () => void;
 }
 

@@ -27,7 +27,6 @@ import { answerEach } from './host-service.ts';
 
 const TOKEN = 'a secret of this simulation';
 
-/** Returns the error code and message of a call. */
 async function refusal(call: Promise<unknown>): Promise<[Code | null, string]> {
   return call.then(
     () => [null, 'it succeeded'],

@@ -14,7 +14,6 @@ import { computeRunStart, type HostConfiguration } from '../../simulator/model/i
 import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES } from '../converters/enums.ts';
 import { type HostOptions, type ServedHost, serveHost } from './serve-host.ts';
 
-/** For tests: Zachary's karate club. */
 export const KARATE: Graph = karate();
 
 function karate(): Graph {
@@ -45,7 +44,6 @@ export function settings(given: Partial<HostConfiguration> = {}): HostConfigurat
   };
 }
 
-/** For tests: returns the start values of all nodes. */
 export function startOf(of: HostConfiguration): number[] {
   return [...computeRunStart(of, 1).values];
 }
@@ -63,7 +61,6 @@ export async function inMemory(of: HostConfiguration, repetition: number, rounds
   return { values, participations: [...(await host.participations())] };
 }
 
-/** The fields of a Configure request. */
 export type Configuration = Exclude<
   MessageInitShape<typeof ConfigureRequestSchema>,
   { $typeName: string }
@@ -87,7 +84,6 @@ export function configureRequest({ graph, ...of }: HostConfiguration) {
   } satisfies Configuration;
 }
 
-/** For tests: the protocols that a host supports. */
 export const PROTOCOLS = {
   gRPC: createGrpcTransport,
   'gRPC-web': (options: { baseUrl: string; interceptors: Interceptor[] }) =>
@@ -96,7 +92,6 @@ export const PROTOCOLS = {
     createConnectTransport({ ...options, httpVersion: '1.1', useBinaryFormat: false }),
 };
 
-/** For tests: creates a client that sends this token. */
 export function clientOf(
   { port }: { readonly port: number },
   token = '',
@@ -141,7 +136,6 @@ export async function withHosts(
 /** For tests: controls hosts like a runner. */
 export interface Driver {
   readonly clients: readonly Client<typeof HostService>[];
-  /** The Configure request of each host. */
   readonly requests: readonly Configuration[];
   configure(given?: Configuration): Promise<void>;
   reset(repetition: number): Promise<void>;

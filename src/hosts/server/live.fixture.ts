@@ -9,9 +9,7 @@ import flood from '../../simulator/model/protocols/builtin/flood.ts';
 import { configureRequest } from '../converters/setup-message.ts';
 import { clientOf } from './host.fixture.ts';
 
-/** For tests: the token of peers. */
 export const SECRET = 'a secret of peers';
-/** For tests: the id of every run. */
 export const RUN_ID = 41;
 /** A duration that no test waits for, in microseconds. */
 const ENDLESS = 3600e6;
@@ -44,16 +42,13 @@ export function liveRequests(addresses: readonly string[], of: HostConfiguration
   return peers.map(({ nodes }) => ({ ...common, peers, nodes: [nodes] }));
 }
 
-/** A step of PlayLive. */
 export type Step = NonNullable<MessageInitShape<typeof proto.PlayLiveRequestSchema>['step']>;
 
-/** For tests: returns the step that prepares a run on this many hosts. */
 export function prepare(hosts: number, repetition = 1): Step {
   const latencies = Array(hosts ** 2).fill(0);
   return { case: 'prepare', value: { id: RUN_ID, repetition, latencies } };
 }
 
-/** For tests: opens a stream of PlayLive. */
 export function openLive(client: ReturnType<typeof clientOf>, epoch = 1) {
   const steps = new PassThrough({ objectMode: true });
   const leaving = new AbortController();

@@ -12,7 +12,6 @@ import {
 import type { Configured } from './configuration.ts';
 import type { TrafficMeter } from './run-traffic.ts';
 
-/** The current run, and listeners for its exchanges. */
 export interface CurrentRun {
   /** The index of this run among the concurrent runs. */
   readonly lane: number;

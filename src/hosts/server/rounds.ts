@@ -70,7 +70,6 @@ interface RoundHistory {
   readonly last: HostRound | null;
   /** Discards all rounds and begins a new run. `start` holds the start value of every node in the graph. */
   begin(start: Float64Array): void;
-  /** Adds the next rounds. */
   add(rounds: readonly HostRound[]): void;
   /**
    * Returns the values of a local node after each retained round. The start value is included first, unless earlier
@@ -79,7 +78,6 @@ interface RoundHistory {
   valuesOf(node: number): Float64Array;
 }
 
-/** Creates an empty round history. */
 export function createRoundHistory({ ranges, runsAtOnce }: Configured): RoundHistory {
   let rounds: HostRound[] = [];
   let start: Float64Array = new Float64Array(0);

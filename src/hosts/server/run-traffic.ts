@@ -20,7 +20,6 @@ export interface TrafficMeter extends RunTraffic {
   onReply(sentAt: number): void;
 }
 
-/** Creates a meter for a number of rounds. */
 export function createTrafficMeter(firstRound: number, rounds: number): TrafficMeter {
   const costs = Array.from({ length: rounds }, () => ({ bytes: 0, retries: 0 }));
   const latencies = createHistogram();

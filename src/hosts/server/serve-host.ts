@@ -13,7 +13,6 @@ import type { NodeCode } from '../../simulator/model/setup.ts';
 import { hostRules } from './access.ts';
 import type { OpenedHost } from './handler.ts';
 
-/** Options of a host that a runner configures. */
 export interface HostOptions {
   /** The port for the runner. 0 picks a free port. */
   readonly port: number;
@@ -35,7 +34,6 @@ export interface HostOptions {
   readonly spell?: Spelling;
 }
 
-/** A running host. */
 export interface ServedHost {
   readonly port: number;
   /** The address at which peers reach the host, as "host:port". */

@@ -63,7 +63,6 @@ export interface SimulationHost {
   explain(node: number): MessageInitShape<typeof ExplainResponseSchema>;
   /** Calls `onRound` after each round of any run. Returns a function that removes the listener. */
   watch(onRound: (round: HostRound) => void): () => void;
-  /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
   /** Fails the rounds in progress, and rejects the peers' exchange requests that are waiting for their turn. */
   stop(): void;

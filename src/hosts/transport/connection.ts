@@ -43,7 +43,6 @@ export interface FrameConnection {
   fail(error: TransportError): void;
 }
 
-/** Listeners for a connection. */
 export interface ConnectionEvents {
   /**
    * Called with each frame. The frame's memory is valid only until the callback returns. An exception closes the
@@ -56,7 +55,6 @@ export interface ConnectionEvents {
   onFull?(full: boolean): void;
 }
 
-/** Creates a connection without a socket. */
 export function createConnection(traffic: Traffic, events: ConnectionEvents): FrameConnection {
   let frames = new BinaryWriter();
   let buffered = 0;

@@ -120,7 +120,6 @@ test('reads an unknown reason as unspecified', () => {
 
 test.run();
 
-/** Returns the frames of a stream that arrives in these chunks. */
 function framesOf(chunks: Iterable<Uint8Array>, longest?: number): number[][] {
   const frames: number[][] = [];
   const decoder = createFrameDecoder((frame) => void frames.push([...frame]), longest);

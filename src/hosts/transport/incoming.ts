@@ -23,7 +23,6 @@ import {
   TransportError,
 } from './transport.ts';
 
-/** Limits for incoming connections. */
 export interface IncomingLimits {
   /** Maximum number of connections that have sent their hello frame. Further connections are refused as overloaded. */
   readonly connections: number;
@@ -46,7 +45,6 @@ export interface IncomingLimits {
   readonly unfinished: number;
 }
 
-/** The default limits. */
 export const LIMITS: IncomingLimits = {
   connections: 4096,
   silent: 256,
@@ -168,7 +166,6 @@ function refuseConnection(connection: FrameConnection, refusal: TransportError):
   connection.end();
 }
 
-/** Responds to the requests on one connection. */
 export interface Responder {
   /**
    * Handles a request frame.

@@ -54,7 +54,6 @@ async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await sleep(5);
 }
 
-/** Starts a host that keeps its messages. */
 async function receiver(create: CreateTcp, settings: TcpSettings = { token }) {
   const got: Buffer[] = [];
   const host = create({ ...settings, onMessage: (bytes) => void got.push(Buffer.from(bytes)) });

@@ -121,7 +121,6 @@ export interface PeerLink {
 /** Settings that all links of a transport share. */
 export interface LinkSettings {
   readonly token: () => string;
-  /** Opens a connection. */
   readonly open: (address: Address) => Socket;
   readonly traffic: Traffic;
   /** Returns the current time, counted in ticks of the transport's timer. */

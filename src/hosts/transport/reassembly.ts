@@ -8,7 +8,6 @@ import { garbage, type MessageHandler, refused, type TransportError } from './tr
  */
 const MIN_PART_BYTES = 1024;
 
-/** Reassembles the messages of one connection. */
 export interface Reassembler {
   /** Adds the next part. Throws TransportError `garbage` if the part is too short or the message is too long. */
   add(part: Uint8Array, isLast: boolean): void;

@@ -30,7 +30,6 @@ transportConformance('tcp', () => (address) => createTcp(at(address)), CHAINED);
 const { host: credentials } = await makeCertificates(new Date(Date.now() + 3_600_000));
 transportConformance('tls', () => (address) => createTcp({ ...at(address), credentials }), CHAINED);
 
-/** Returns the error of a host that listens on an address. */
 async function listenError(create: CreateTcp, host: string, port: number): Promise<GossipError> {
   const transport = create({ listen: { host, port } });
   const listening = transport.listen(() => ({ value: 0 }));

@@ -24,7 +24,6 @@ import {
 /** The interval at which deadlines are checked (one tick), in milliseconds. */
 const TICK = 20;
 
-/** Settings of a TCP transport. */
 export interface TcpSettings {
   /** The address to listen on, or a listening server (`listenForPeers`); by default a free port of 127.0.0.1. */
   readonly listen?: Address | Server;
@@ -45,7 +44,6 @@ export interface TcpSettings {
   readonly onMessage?: MessageHandler;
 }
 
-/** A transport over TCP. */
 export interface TcpTransport extends Transport {
   /** Changes the token, and closes the connections that were opened with the old token. */
   useToken(token: string): void;

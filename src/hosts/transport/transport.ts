@@ -47,7 +47,6 @@ export interface ExchangeReply {
   readonly flags?: number;
 }
 
-/** The result of an exchange: the partner's reply, or an error. */
 export type ExchangeResult = ExchangeReply | TransportError;
 
 /** Receives the result of an exchange. Called once per exchange, and never before `send` has returned. */
@@ -78,7 +77,6 @@ export interface Traffic {
   receivedBytes: number;
   /** Connections opened to peers, including reconnections. */
   connections: number;
-  /** Exchanges that were retried. */
   retries: number;
 }
 
@@ -167,7 +165,6 @@ export type RefusalReason =
  */
 type TransportReason = 'unreachable' | 'timeout' | 'closed' | 'refused' | 'garbage' | 'canceled';
 
-/** The error type that all transports use. */
 export class TransportError extends GossipError {
   override readonly reason: TransportReason;
   /** Whether a retry of the same exchange may succeed. */
@@ -206,7 +203,6 @@ export function asRefusal(thrown: unknown): TransportError {
   return refused('unspecified', thrown instanceof Error ? thrown.message : String(thrown));
 }
 
-/** Options of an exchange. */
 interface ExchangeOptions {
   /** Deadline in milliseconds. Defaults to the transport's deadline. */
   readonly deadline?: number;

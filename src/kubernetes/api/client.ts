@@ -24,7 +24,6 @@ export interface RequestOptions {
   readonly patience?: number;
 }
 
-/** Selects objects of a kind. */
 export interface ListOptions extends RequestOptions {
   /** A label selector in the syntax of kubectl's `-l`, or labels that must all match. */
   readonly labels?: string | Readonly<Record<string, string>>;
@@ -47,7 +46,6 @@ interface DeleteOptions extends RequestOptions {
   readonly gracePeriodSeconds?: number;
 }
 
-/** A counter of the requests that share one verb, kind and HTTP status. */
 export interface RequestCount {
   /** The verb in RBAC: get, list, watch, create, update, patch or delete. */
   readonly verb: string;
@@ -72,7 +70,6 @@ export interface KubeClient {
   readonly namespace: string;
   /** The kubeconfig context, if the user selected one explicitly. Used in messages. */
   readonly context?: string;
-  /** The counts of all requests that this client has made. */
   readonly requests: readonly RequestCount[];
   /** Reads an object. Returns null if it does not exist. */
   get<T extends KubernetesObject>(

@@ -12,10 +12,8 @@ import type { AssignmentDependencies } from './dependencies.ts';
 import { type AssignmentResult, executeAssignment } from './execute-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
-/** The namespace of all assignments in these tests. */
 export const NAMESPACE = 'lab';
 
-/** For tests: returns a ring as lines of an adjacency list. */
 export function ringLines(nodes: number): string[] {
   return Array.from({ length: nodes }, (_, node) =>
     node === nodes - 1 ? `${node} 0` : `${node} ${node + 1}`,

@@ -21,7 +21,6 @@ export interface AssignmentDependencies {
   readonly identity: Identity;
   /** The cluster's DNS domain, such as cluster.local. */
   readonly domain: string;
-  /** The port on which hosts listen for their runner. */
   readonly hostPort: number;
   readonly lookup: ExpectedHosts['lookup'];
   /** Makes the variables of node services available to their pods. */

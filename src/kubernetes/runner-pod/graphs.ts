@@ -24,7 +24,6 @@ import { openStrategies } from '../../simulator/plugins/index.ts';
 import type { Storage } from '../../storage/index.ts';
 import { isEstablished, resolveAlgorithmName, type Strategy } from '../../strategies/index.ts';
 
-/** Reads a Graph resource from the API server. */
 export type ReadGraph = (namespace: string, name: string) => Promise<unknown>;
 
 const READ_CONCURRENCY = 8;

@@ -13,7 +13,6 @@ export interface TestPods {
   lookup(name: string): Promise<string>;
   /** Starts a host on a new address and returns the address. */
   start(more?: Partial<HostOptions>): Promise<string>;
-  /** Stops the host at an address immediately. */
   kill(address: string): Promise<void>;
 }
 

@@ -193,7 +193,6 @@ timedTest('supports hosts with IPv6 addresses', () =>
 const NODES = [16, 12];
 const NODES_PER_HOST = 4;
 
-/** Executes the runs on one graph on the hosts of a cluster. */
 async function runGraph(
   cluster: TestPods,
   folder: string,

@@ -9,11 +9,9 @@ import type { RemoteProcess } from '../../hosts/executor/remote-process.ts';
 import { formatAddress } from '../../server/address.ts';
 import type { Identity } from '../../server/caller.ts';
 
-/** Describes the hosts in a cluster that the runner waits for. */
 export interface ExpectedHosts extends Identity {
   /** The absolute DNS name of each host, by host index. */
   readonly names: readonly string[];
-  /** The port on which every host listens for the runner. */
   readonly port: number;
   /** How long to wait for all hosts to be ready, in milliseconds. */
   readonly deadline: number;
@@ -41,7 +39,6 @@ const IDLE_CALL_TIMEOUT_MS = 10_000;
  * execute a batch of rounds for many runs.
  */
 const CALL_TIMEOUT_MS = 600_000;
-/** The maximum number of hosts that an error message lists. */
 const MAX_NAMED = 5;
 
 /**
@@ -200,7 +197,6 @@ function findHostsSharingAddress(found: readonly (ConnectedHost | undefined)[]):
   return [...byAddress.values()].filter(({ length }) => length > 1).flat();
 }
 
-/** Returns the pod's name from a host's DNS name. */
 function shortName(name: string): string {
   return name.split('.', 1)[0];
 }

@@ -40,7 +40,6 @@ import {
 } from '../../simulator/results/index.ts';
 import type { Storage } from '../../storage/index.ts';
 
-/** The simulation that workers share, and the index of this worker. */
 export interface LeaseOptions {
   readonly plan: SimulationPlan;
   readonly storage: Storage;
@@ -136,7 +135,6 @@ export function createLeases(options: LeaseOptions): Leases {
     );
   }
 
-  /** Whether a lease that was first seen at `since` has expired. */
   function isExpired(since: number): boolean {
     const now = performance.now();
     return now - since > Math.max(options.patience, (now - begin) * LEASE_TIMEOUT_FRACTION);

@@ -5,7 +5,6 @@ import { intersectParts, type Part } from '../../simulator/plan/index.ts';
 const PHASES = ['measuring', 'waiting', 'playing'] as const;
 type Phase = (typeof PHASES)[number];
 
-/** A problem that prevents a runner from using its storage. */
 export interface StorageProblem {
   readonly message: string;
   /** The machine-readable reason of the underlying error. */
@@ -14,7 +13,6 @@ export interface StorageProblem {
   readonly since: string;
 }
 
-/** A runner's progress on its share of the runs. */
 export interface RunnerProgress {
   readonly phase: Phase;
   /** Number of ready hosts and total number of hosts. Both are 0 for in-memory runs. */

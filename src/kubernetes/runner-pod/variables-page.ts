@@ -4,7 +4,6 @@ import { formatVariables } from '../../runner/node-variables.ts';
 import { type Page, textPage } from '../../server/http/pages.ts';
 import { TOKEN_HEADER, tokensMatch } from '../../server/token.ts';
 
-/** The variables of node services, by pod. */
 export type PodVariables = readonly (readonly Variables[])[];
 
 /**

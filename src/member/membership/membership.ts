@@ -15,7 +15,6 @@ export interface Membership {
   broadcasts(slot: Slot): boolean;
   /** Returns `Note.callsBack`. */
   onRequest(request: Opened): boolean;
-  /** As `Seeds.list`. */
   listSeeds(): Promise<Peer[]>;
   /** Makes the calls that should not wait for the first turn. */
   start(): void;

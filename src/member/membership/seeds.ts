@@ -12,7 +12,6 @@ const LOG_INTERVAL = 60;
 export interface Seeds {
   /** Looks the seeds up, and returns a peer for each of their addresses. */
   list(): Promise<Peer[]>;
-  /** Calls some seeds and one dropped member. */
   call(dropped: readonly NamedAddress[]): Promise<void>;
 }
 

@@ -25,7 +25,6 @@ const SAVED = z.object({
 
 export type SavedEntries = z.output<typeof ENTRIES>;
 
-/** A saved text, as it was read. */
 export type Saved<Owner> = Owner & z.output<typeof SAVED>;
 
 export function toSavedWrites(writes: readonly Write[]): SavedEntries['writes'] {

@@ -10,7 +10,6 @@ const MIN_APPENDED = 64 * 1024;
 
 export interface MemberStorage {
   readonly medium: NodeStorage;
-  /** Those that were loaded. */
   readonly entries?: SavedEntries;
   /** Whether the medium needs no save until something changes. */
   readonly isCurrent: boolean;

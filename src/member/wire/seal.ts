@@ -23,7 +23,6 @@ const HEADER = /^[A-Za-z0-9+/]{24}/;
 const MAX_KEYS = 512;
 const INFO = utf8ToBytes(NoteSchema.typeName);
 
-/** The fields of a note that is to be sent. */
 export type NoteInit = Omit<MessageInitShape<typeof NoteSchema>, '$typeName'>;
 
 /** One start of a node. */

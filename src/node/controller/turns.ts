@@ -25,11 +25,9 @@ export interface Turns {
   readonly saver?: Saver;
   /** Those beyond the metrics of every node. */
   readonly metrics?: readonly Metric[];
-  /** See `NodeState.problem`. */
   problem(): string;
   /** Returns the neighbor of the latest turn in this run. Empty unless that exchange was completed. */
   lastPartner(): string;
-  /** See `NodeNeighbor.answeredAtMs`. */
   answeredAt?(neighbor: string): number | undefined;
   inspectClock?(): MessageInitShape<typeof NodeClockSchema>;
   /** Resolves to why the node is not ready, or to null if it is. */

@@ -1,4 +1,3 @@
-/** The handlers of gossip.v1.EntryService. */
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 import { quoted } from '../../base/text/index.ts';

@@ -13,7 +13,6 @@ import { SAVED_NODE, type SavedState, toSavedState } from './format.ts';
 
 type SavedNode = Saved<z.output<typeof SAVED_NODE>>;
 
-/** What a node gets from its storage. */
 interface Restored {
   /** The state to continue from, if its settings are the same. */
   readonly restored?: SavedState;
@@ -23,9 +22,7 @@ interface Restored {
 
 /** The saved entries outlast any change of settings, so a node without a period saves them again. */
 export interface OpenedStorage extends Restored, Omit<MemberStorage, 'readOwner'> {
-  /** The text that was loaded. */
   readonly text: string | null;
-  /** Returns the node's fields of the text. */
   toFields(state: SavedState): object;
 }
 

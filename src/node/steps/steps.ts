@@ -69,7 +69,6 @@ export async function takeStreamedStep(
   return { ...response, nextPartner: opened.controller.node.nextPartner() ?? '' };
 }
 
-/** Returns the handler of the stream. */
 export function implementStepService(opened: OpenedNode): ServiceImpl<typeof StepService> {
   return {
     async *takeSteps(requests, { signal }) {

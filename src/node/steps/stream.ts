@@ -8,7 +8,6 @@ import {
   type StreamEvents,
 } from '../../server/caller.ts';
 
-/** A client's end of StepService. */
 export interface StepStream {
   /** False until the node has answered on the stream, and permanently once it has ended. */
   isOpen(): boolean;

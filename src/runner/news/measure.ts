@@ -23,14 +23,12 @@ export interface MeasuredStart {
   readonly turns: Readonly<Record<'taken' | 'missed', number>>;
 }
 
-/** How to time news. */
 export interface Timing {
   /** The period of the nodes, in milliseconds. */
   readonly periodMs: number;
   /** The turns that the nodes take before the first piece. If connecting to them took longer, it comes later. */
   readonly runningFor: number;
   readonly signal: AbortSignal;
-  /** Called for each piece that has spread. */
   readonly onPiece: () => void;
 }
 

@@ -9,7 +9,6 @@ import { resolveProgramFile } from '../../base/runtime/index.ts';
 import { createCpuActivityCheck } from './activity.ts';
 import { createOutputTail } from './output-tail.ts';
 
-/** What the children are. */
 export interface ChildKind {
   /** Their command of `gossip`. */
   readonly command: 'host' | 'node';
@@ -20,7 +19,6 @@ export interface ChildKind {
   readonly environment: NodeJS.ProcessEnv;
 }
 
-/** How to start children. */
 export interface ChildOptions {
   /**
    * Returns the command that starts the process with the given zero-based index. By default, the command runs this
@@ -31,7 +29,6 @@ export interface ChildOptions {
   readonly startDeadline?: number;
   /** Aborting this signal during the start kills all processes. */
   readonly signal?: AbortSignal;
-  /** Called for each process that has started. */
   readonly onStart?: () => void;
   /** Their GOSSIP_TOKEN. Default: a random one. */
   readonly token?: string;
@@ -57,7 +54,6 @@ export interface Child extends Ports {
   onNodeStop(listener: (name: string) => void): void;
 }
 
-/** Children that have started. */
 export interface Children {
   readonly children: readonly Child[];
   /** The token that they got as GOSSIP_TOKEN. */

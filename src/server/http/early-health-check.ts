@@ -6,7 +6,6 @@ import { healthPage } from './pages.ts';
 
 /** With an empty request, this method asks about the whole process. */
 const CHECK_PATH = '/grpc.health.v1.Health/Check';
-/** The encoded HealthCheckResponse for each status. */
 const SERVING = Uint8Array.of(8, 1);
 const NOT_SERVING = Uint8Array.of(8, 2);
 

@@ -12,7 +12,6 @@ import { serveOnePort } from './one-port.ts';
 import type { Site } from './pages.ts';
 import { servePages } from './serve-pages.ts';
 
-/** Returns the log during an action. */
 async function logged(action: () => Promise<void>): Promise<Record<string, string>[]> {
   const { error } = console;
   const lines: string[] = [];

@@ -6,7 +6,6 @@ import { readTimeout } from './timeout.ts';
 
 const EMPTY_FRAME = Buffer.alloc(FRAME_PREFIX_BYTES);
 
-/** The headers of a response. */
 export const GRPC_HEADERS = { 'content-type': 'application/grpc+proto' };
 
 /** The headers of the protocol that a plain call may have. A server may always respond without compression. */

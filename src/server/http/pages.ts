@@ -18,7 +18,6 @@ export interface Page {
   readonly body: string;
 }
 
-/** Returns a plain text response. */
 export function textPage(body: string, status = 200): Page {
   return { status, type: 'text/plain; charset=utf-8', body };
 }

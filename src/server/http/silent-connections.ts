@@ -7,7 +7,6 @@ export interface SilentConnections {
    * silent connections exceeds the limit, the oldest silent connection is closed.
    */
   add(socket: Socket): void;
-  /** Closes all connections that are still silent. */
   close(): void;
 }
 

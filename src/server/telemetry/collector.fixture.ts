@@ -26,7 +26,6 @@ interface Attribute {
   readonly value: { readonly stringValue?: string };
 }
 
-/** Returns the spans in a request to a collector. */
 export function spansOf({ resourceSpans }: Export): CollectedSpan[] {
   return resourceSpans.flatMap(({ resource, scopeSpans }) => {
     const name = resource.attributes.find(({ key }) => key === 'service.name');

@@ -9,7 +9,6 @@ import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { spansOf } from './collector.fixture.ts';
 
-/** The protocols of OTLP. */
 export const PROTOCOLS = ['grpc', 'http/protobuf', 'http/json'] as const;
 
 export interface ReceiverOptions {
@@ -33,7 +32,6 @@ interface Received {
 
 const GRPC_PATH = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
 
-/** Starts a receiver on the loopback address. */
 export async function startReceiver(options: ReceiverOptions) {
   const received: Received[] = [];
   const start = options.protocol === 'grpc' ? startGrpc : startHttp;

@@ -7,7 +7,6 @@
 import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
 import { quoted } from '../../base/text/index.ts';
 
-/** A variable that is set. */
 export interface Variable {
   readonly name: string;
   readonly value: string;

@@ -7,7 +7,6 @@ import {
   ROLE_NAMES,
 } from './credentials.ts';
 
-/** Options for `tls.connect`. */
 export interface ClientTlsOptions extends Partial<Credentials> {
   checkServerIdentity(name: string, certificate: PeerCertificate): Error | undefined;
 }

@@ -4,7 +4,6 @@ import type { PeerCertificate, TLSSocket } from 'node:tls';
 export interface Credentials {
   /** The certificate, followed by intermediate certificates, if any. */
   readonly cert: string;
-  /** The private key of the certificate. */
   readonly key: string;
   /** The certificates of trusted certificate authorities. If set, a server requests a client certificate. */
   readonly ca?: string;

@@ -38,7 +38,6 @@ export interface KubernetesNeeds {
   readonly secretBytes: number;
 }
 
-/** A group of identical pods. */
 export interface Pods {
   readonly count: number;
   /** Quantities per pod, by resource. */

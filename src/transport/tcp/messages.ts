@@ -27,10 +27,8 @@ export const GOODBYE = '\n';
 /** A node with a period sends this before it closes, if it cannot open a sealed message. A proxy would only close. */
 export const REFUSAL = 'refused\n';
 
-/** How a message marks its end. */
 export type Framing = keyof typeof FRAMINGS;
 
-/** A message as it was received. */
 export interface ReceivedMessage {
   /** Null if it is invalid. */
   readonly message: PeerMessage | null;
@@ -41,7 +39,6 @@ export interface ReceivedMessage {
 const MAX_MESSAGE_BYTES = 1024;
 /** Matches each beginning of a framed message. */
 const INCOMPLETE = /^[^:\n]*(:(\t[^\n]*)?)?$/;
-/** Matches a sealed message. */
 const SEALED = /^([^:\n]{1,255}):\t~([\w+/=]+)(\r?\n)$/;
 const INVALID: ReceivedMessage = { message: null, framing: 'none' };
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

@@ -8,7 +8,6 @@ import {
 import type { Limits } from '../../../simulator/estimate/index.ts';
 import type { KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 
-/** The capacity of a cluster, as far as it is known. */
 export interface KubernetesCapacity {
   readonly limits: Pick<Limits, 'quotas' | 'cluster'>;
   /** The sentences to print if a simulation fits these limits. */

@@ -38,10 +38,8 @@ interface Pod {
   readonly results: string;
   /** The port of /progress, /metrics and /healthz. */
   readonly port: number;
-  /** The command line. */
   readonly args: string[];
   readonly environment: Record<string, string>;
-  /** Returns the termination message of the pod. */
   message(): Record<string, unknown>;
 }
 
@@ -117,7 +115,6 @@ function kubeconfigOf(port: number): string {
   });
 }
 
-/** Runs the pod's command in this process. */
 const run = ({ args, environment }: Pod) => gossipWith(environment, ...args);
 
 /** Parses the lines of a log, each of which must be JSON. */

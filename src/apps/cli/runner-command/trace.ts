@@ -2,7 +2,6 @@ import type { ProgressTracker } from '../../../kubernetes/runner-pod/progress.ts
 import type { Tracing } from '../../../server/telemetry/tracing.ts';
 import type { Storage } from '../../../storage/index.ts';
 
-/** Records the spans of one runner or worker. */
 export interface RunnerTrace {
   /** Wraps the progress tracker, and records a span for each phase. */
   readonly progress: ProgressTracker;

@@ -15,7 +15,6 @@ import {
 /** Hosts by address. Hosts with the same map can reach each other. */
 export type DirectNetwork = Map<string, DirectHost>;
 
-/** A listening host. */
 interface DirectHost {
   /** Applies an exchange; never throws. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;

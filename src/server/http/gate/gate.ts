@@ -64,7 +64,6 @@ export interface GateRules {
 
 const EMPTY_BODY = Buffer.alloc(0);
 const EXPIRED: Rejection = { code: 'deadline_exceeded', message: 'the deadline has passed' };
-/** The reflection methods, which all servers have. */
 const REFLECTION: Methods = {
   '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo': 'stream',
   '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo': 'stream',
@@ -169,7 +168,6 @@ function createCertificateRejection({ authorized }: TLSSocket, role: Role): Reje
   };
 }
 
-/** Returns whether a request carries this token. */
 export function hasToken({ headers }: HttpRequest, token: string): boolean {
   const presented = headers[TOKEN_HEADER];
   return presented !== undefined && tokensMatch(token, `${presented}`);

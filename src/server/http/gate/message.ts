@@ -12,7 +12,6 @@ export const MAX_SMALL_MESSAGE_BYTES = 1 << 16;
 /** Length of the prefix of a message in gRPC and gRPC-web, in bytes. */
 export const FRAME_PREFIX_BYTES = 5;
 
-/** Limits for the time that a message takes to arrive. */
 export interface TimeLimits {
   /** The read timeout, in milliseconds. It restarts each time another 64 KiB of the message has arrived. */
   readonly patience: number;

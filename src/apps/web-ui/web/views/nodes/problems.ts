@@ -13,7 +13,6 @@ export interface Trouble {
   readonly details: readonly string[];
 }
 
-/** The most nodes that a sentence names. */
 const MAX_NAMES = 5;
 const LIST = new Intl.ListFormat('en');
 

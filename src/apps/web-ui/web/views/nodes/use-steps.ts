@@ -11,7 +11,6 @@ import type { Calls } from './use-calls.ts';
 
 type Step = MessageInitShape<typeof StepNodesRequestSchema>['step'];
 
-/** How the visitor steps node services. */
 export interface Steps {
   /** Why the server refuses all steps, or an empty string. */
   readonly readOnlyReason: string;

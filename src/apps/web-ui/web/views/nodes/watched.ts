@@ -8,7 +8,6 @@ import {
 import { emptyHistory, type LoadedHistory } from '../../calls/history.ts';
 import type { Services } from './node-states.ts';
 
-/** The state received so far from a WatchHosts stream. */
 export interface WatchedState {
   /** The hosts' graph, or null if it is not known yet. */
   readonly picture: GraphPicture | null;
