@@ -1,6 +1,6 @@
 /** Exchanges over HTTP, as calls of NeighborService in Connect's JSON. This file uses only web APIs. */
 
-import { toRecord } from '../base/schema/record.ts';
+import { toRecord, tryParseJson } from '../base/schema/record.ts';
 import { visibleLine } from '../base/text/index.ts';
 import type { Endpoint } from '../server/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../server/token.ts';
@@ -128,7 +128,7 @@ export function createHttpTransport(
 /** @param tokenAdvice is given if the request was sealed */
 function toReply(url: string, status: number, text: string, tokenAdvice?: string): PeerReply {
   const isSealed = tokenAdvice !== undefined;
-  const json = parseJson(text);
+  const json = tryParseJson(text);
   if (status < 300) {
     if (isSealed ? isSealedMessage(json) : isPlainMessage(json))
       return { kind: 'reply', message: json as PeerMessage };
@@ -185,12 +185,4 @@ async function readText({ body }: ExchangeResponse, maxBytes: number): Promise<s
     text += utf8.decode(chunk, { stream: true });
   }
   return text;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

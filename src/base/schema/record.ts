@@ -23,6 +23,15 @@ export function toRecord(value: unknown): UnknownRecord {
   return isObject(value) ? value : EMPTY;
 }
 
+/** Returns undefined if the text is not JSON. */
+export function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Returns an object with the same keys, and converted values. */
 export function mapValues<From, To>(
   record: Readonly<Record<string, From>>,

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { tryParseJson } from '../../base/schema/record.ts';
 import { type DeploymentSpec, hasNodeServices } from '../../simulator/requests/deployment.ts';
 
 const count = z.int().min(0);
@@ -96,12 +97,4 @@ export function parseProgress(text: string): JobProgress | null {
 export function parseTerminationMessage(text: string): TerminationMessage | null {
   const parsed = ending.safeParse(tryParseJson(text));
   return parsed.success ? parsed.data : null;
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Log } from '../../base/log.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { toRecord, tryParseJson } from '../../base/schema/record.ts';
 
 /** Version 2 adds `entries`, and version 3 the further lines. */
 const VERSION = 3;
@@ -60,11 +60,11 @@ export function parseSaved<Owner>(
   log: Log,
 ): Saved<Owner> | null {
   const [first, ...further] = text.trimEnd().split('\n');
-  const state = parseJson(first);
+  const state = tryParseJson(first);
   // An editor may have spread the state over several lines.
-  const saved = validateState(state ?? parseJson(text), owner, place);
+  const saved = validateState(state ?? tryParseJson(text), owner, place);
   if (saved?.entries === undefined || state === undefined) return saved;
-  const appended = further.map(parseJson);
+  const appended = further.map(tryParseJson);
   if (appended.length > 0 && appended.at(-1) === undefined) {
     appended.pop();
     log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`);
@@ -90,12 +90,4 @@ function validateState<Owner>(
       `${place} holds a state of version ${version}, but this release reads only versions up to ${VERSION}: update Gossip`,
     );
   return owner.and(SAVED).safeParse(state).data ?? null;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
