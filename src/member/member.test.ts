@@ -12,7 +12,7 @@ test('members share and save entries without a node, a strategy or a payload', a
     const storage = { medium, readOwner: () => ({}) };
     const neighbors = [{ name: other, address: null }];
     const settings = { name, neighbors, seeds: [], nameOption: String, log() {} };
-    return createMember({ transport, choice, storage, contact: () => name }, settings);
+    return createMember({ transport, choice, storage }, settings);
   }
   const a = create('a', 'b');
   const b = create('b', 'a');

@@ -22,8 +22,6 @@ export interface Surroundings {
   /** The member only sends on it. Its owner listens, and passes each request to `answer`. */
   readonly transport: PeerTransport;
   readonly resolveSeed: ResolveSeed;
-  /** Returns this member as others would list it, once that is known. */
-  readonly contact: () => string | undefined;
   readonly choice: PartnerChoice;
   /** All members of a cluster have one, or none. */
   readonly payload?: Payload;
@@ -50,7 +48,7 @@ export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
 }
 
 export function createMember(
-  { transport, resolveSeed, contact, choice, payload, storage }: Surroundings,
+  { transport, resolveSeed, choice, payload, storage }: Surroundings,
   settings: MemberSettings,
 ): Member {
   const { name, peerToken = '', acceptedPeerToken, log } = settings;
@@ -65,10 +63,10 @@ export function createMember(
   const neighbors = createNeighbors(choice, settings);
   const lower = { store, wire, repair, neighbors, stopping };
   // Those that join read each other's addresses from the store.
-  const calls = createCalls({ ...lower, payload }, joins ? undefined : contact);
+  const calls = createCalls({ ...lower, payload }, joins ? undefined : wire.contact);
   const parts = { ...lower, calls };
   const membership = joins
-    ? createMembers(parts, contact, resolveSeed, settings)
+    ? createMembers(parts, resolveSeed, settings)
     : createGraph(parts, choice, settings);
   const partners = createPartners(choice, neighbors, calls);
   const readiness = createReadiness(parts, membership, settings);

@@ -1,8 +1,10 @@
-import type { PeerSettings } from '../transport/transport.ts';
+import type { PeerSettings, PeerTransport } from '../transport/transport.ts';
 
 /** The node service's options of the same names describe the fields. */
 export interface MemberSettings extends PeerSettings {
   readonly acceptedPeerToken?: string;
+  /** With a custom one, a name alone is an address. */
+  readonly transport?: PeerTransport;
   readonly stateFile?: string;
   readonly onEntry?: (key: string, value: string | undefined) => unknown;
 }

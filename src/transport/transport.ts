@@ -29,19 +29,11 @@ export type PeerReply<Message = PeerMessage> =
   /** It is unknown whether the partner took part. */
   | { readonly kind: 'lost'; readonly reason: string };
 
-/** The number of exchanges since the node started, by outcome. */
-export interface Counters {
-  /** Exchanges that this node initiated and completed. */
-  initiated: number;
-  /** Exchanges that another node initiated and this node answered. */
-  answered: number;
-  /** Exchanges that this node initiated, but whose partner did not read the message, so nothing changed. */
-  unreachable: number;
-  /** Exchanges that this node initiated without learning whether the partner took part. */
-  lost: number;
-  /** Invalid messages from peers. */
-  refused: number;
-}
+/** The number of exchanges since the node started, by outcome. The metric `gossip_exchanges_total` describes each. */
+export type Counters = Record<
+  'initiated' | 'answered' | 'unreachable' | 'lost' | 'refused',
+  number
+>;
 
 /** A call to a neighbor that failed, or that another node answered. */
 export interface Failure {

@@ -29,10 +29,8 @@ interface Doubt {
   patience: number;
 }
 
-/** @param contact returns this node as others would list it, once that is known */
 export function createMembers(
   parts: Parts,
-  contact: () => string | undefined,
   resolveSeed: ResolveSeed,
   settings: MemberSettings,
 ): Membership {
@@ -70,7 +68,7 @@ export function createMembers(
 
   /** An earlier start of this node may have had another address, but it cannot write again. */
   function noteRival(listed: string, writer: number): void {
-    if (status !== 'member' || listed === contact()) return;
+    if (status !== 'member' || listed === wire.contact()) return;
     if (rival === writer)
       log(`another member has the same name: give each its own ${nameOption('name')}`, {
         other: listed,
@@ -86,7 +84,7 @@ export function createMembers(
 
   /** Announces this node, or refutes what others wrote about it. It is called after contacts, when it knows the members. */
   function announce(): void {
-    const own = contact();
+    const own = wire.contact();
     if (own === undefined || status === 'left') return;
     const listed = store.slots.get(ownKey)?.write.value;
     if (status === 'new' && listed === undefined && peers.size >= MAX_MEMBERS) {

@@ -22,6 +22,8 @@ export interface Reply extends Opened {
 
 export interface Wire {
   readonly origin: number;
+  /** Returns this member as others would list it, once that is known. */
+  contact(): string | undefined;
   /** Never rejects. */
   send(peer: Peer, fields: NoteInit, signal: AbortSignal): Promise<PeerReply<Opened>>;
   /** Returns the reply to a request, or null if it is no valid note under one of the tokens. */
@@ -39,8 +41,9 @@ export function createWire(
   transport: PeerTransport,
   store: Store,
   stopping: AbortSignal,
-  { neighbors, nameOption }: MemberSettings,
+  settings: MemberSettings,
 ): Wire {
+  const { neighbors, advertise, nameOption } = settings;
   const aliases = createAliases(neighbors);
   const lastReplies = new WeakMap<Peer, ReturnType<Wire['lastReply']>>();
   const replyListeners: ((reply: Reply) => void)[] = [];
@@ -90,6 +93,10 @@ export function createWire(
 
   return {
     origin: seal.origin,
+    contact() {
+      const address = advertise ?? transport.address?.();
+      return address === undefined ? settings.transport && seal.name : `${seal.name}=${address}`;
+    },
     send,
     answer(message, respond) {
       const opened = seal.open(message);

@@ -8,6 +8,7 @@ import { createSeal } from '../../member/wire/seal.ts';
 import { listenOn } from '../../server/listening.ts';
 import { timedTest } from '../../server/within.fixture.ts';
 import { EXCHANGE_DEADLINE } from '../../transport/transport.ts';
+import { callJson as call } from '../cluster.fixture.ts';
 import { readNodeOptions } from '../environment.ts';
 import { createNodePlatform } from '../node-platform.ts';
 import { serveNode } from '../serve-node.ts';
@@ -22,12 +23,6 @@ const reply = (name, value = 5) => ({ kind: 'reply', name, value });
 const refuse = () => ({ kind: 'unreachable', reason: 'refused' });
 const freeze = () => new Promise(() => {});
 const messageOf = (promise) => promise.then(assert.unreachable, ({ message }) => message);
-
-async function call(node, method, message = {}) {
-  const headers = { 'content-type': 'application/json' };
-  const init = { method: 'POST', headers, body: JSON.stringify(message) };
-  return (await node.fetch(new Request(`http://a/gossip.${method}`, init))).json();
-}
 
 const inspect = async (node) => (await call(node, 'v1.NodeService/InspectNode')).node;
 const scrape = async (node) => (await node.fetch(new Request('http://a/metrics'))).text();

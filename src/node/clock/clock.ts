@@ -1,25 +1,27 @@
 /** A node with a period: a member whose partners the node's strategy picks, and whose payload is the node's integer. */
 
-import {
-  createMember,
-  type Member,
-  type PartnerChoice,
-  type ResolveSeed,
-} from '../../member/index.ts';
+import { createMember, type PartnerChoice, type ResolveSeed } from '../../member/index.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import { adviseOnToken } from '../../transport/transport.ts';
 import type { TurnParts, Turns } from '../controller/turns.ts';
+import { toMemberStorage } from '../saved/storage.ts';
 import { COUNT_MODULUS } from '../state.ts';
 import { memberMetrics } from './metrics.ts';
 import { parsePeriod } from './period.ts';
 import { startTicker } from './ticker.ts';
 
 /** @param needsMeasures whether the strategy reads a number for each neighbor, which a caller does not bring */
-export function createClock(parts: TurnParts, needsMeasures: boolean, resolve: ResolveSeed): Turns {
-  const { node, settings, stopping } = parts;
+export function createClock(
+  parts: TurnParts,
+  needsMeasures: boolean,
+  resolveSeed: ResolveSeed,
+): Turns {
+  const { node, transport, settings, stopping } = parts;
   const { log, nameOption } = settings;
   const period = parsePeriod(settings.period!);
-  const member = createNodeMember(parts, createChoice(parts, needsMeasures), resolve);
+  const choice = createChoice(parts, needsMeasures);
+  const storage = parts.storage && toMemberStorage(parts.storage, node);
+  const member = createMember({ transport, resolveSeed, choice, payload: node, storage }, settings);
   const turns = { taken: 0, missed: 0 };
   let stopTicker: (() => void) | undefined;
 
@@ -82,27 +84,6 @@ export function createClock(parts: TurnParts, needsMeasures: boolean, resolve: R
       return member.stop(deadline);
     },
   };
-}
-
-function createNodeMember(
-  { node, transport, storage, settings }: TurnParts,
-  choice: PartnerChoice,
-  resolveSeed: ResolveSeed,
-): Member {
-  function contact(): string | undefined {
-    const address = settings.advertise ?? transport.address();
-    if (address !== undefined) return `${settings.name}=${address}`;
-    return settings.transport && settings.name;
-  }
-
-  // A function that used `storage` would keep the loaded text in memory.
-  const toFields = storage?.toFields;
-  const readOwner = () => toFields!({ node: node.snapshot(), problem: node.failure() });
-  const saved = storage && { ...storage, readOwner };
-  return createMember(
-    { transport, resolveSeed, contact, choice, payload: node, storage: saved },
-    settings,
-  );
 }
 
 function createChoice(

@@ -1,13 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createMemoryTransport } from '../../transport/memory.ts';
+import { callJson as call } from '../cluster.fixture.ts';
 import { createService, WEB_PLATFORM } from '../service.ts';
-
-async function call(node, method, message = {}) {
-  const headers = { 'content-type': 'application/json' };
-  const init = { method: 'POST', headers, body: JSON.stringify(message) };
-  return (await node.fetch(new Request(`http://127.0.0.1/gossip.${method}`, init))).json();
-}
 
 const problemOf = async (node) =>
   (await call(node, 'v1.NodeService/InspectNode')).node.problem ?? '';

@@ -7,7 +7,7 @@ const MAX_CALLS = 1000;
 /** Executes calls one at a time. One that is abandoned while it waits is dropped, and one that has begun is finished. */
 export interface CallQueue {
   enqueue<T>(call: () => Promise<T> | T, isAbandoned?: IsAbandoned): Promise<T>;
-  drain(): Promise<unknown>;
+  drain(): Promise<void>;
 }
 
 export function createCallQueue(stopping: AbortSignal): CallQueue {
@@ -30,6 +30,6 @@ export function createCallQueue(stopping: AbortSignal): CallQueue {
       last = done.catch(() => {});
       return done;
     },
-    drain: () => last,
+    drain: async () => void (await last),
   };
 }

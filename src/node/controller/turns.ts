@@ -1,10 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { NodeClockSchema } from '../../base/gen/gossip/v1/node_pb.ts';
-import type { Saver } from '../../member/saved/saver.ts';
-import type { Entries } from '../../member/store/entries.ts';
+import type { Member } from '../../member/index.ts';
 import type { Metric } from '../../server/telemetry/metrics.ts';
 import type { HttpTransport } from '../../transport/http.ts';
-import type { Counters, Failure, PeerMessage, PlainMessage } from '../../transport/transport.ts';
+import type { PeerMessage, PlainMessage } from '../../transport/transport.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
 import type { OpenedStorage } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';
@@ -12,17 +11,14 @@ import type { NodeSettings } from '../settings.ts';
 /** Whether the caller has left, or its deadline has passed. */
 export type IsAbandoned = () => boolean;
 
+type Shared = 'entries' | 'counters' | 'failures' | 'saver' | 'checkReadiness' | 'start' | 'stop';
+
 /**
  * All that depends on who starts a node's turns: a runner (runner-turns.ts), or its own clock (../clock/clock.ts).
  * Methods throw `CallError`s. A clock refuses `gossip`, `reset` and `configure` with `failed_precondition`, and a node
  * under a runner refuses all calls on `entries`.
  */
-export interface Turns {
-  readonly counters: Counters;
-  /** The neighbors whose latest call in this run failed, in the order in which they stopped answering. */
-  readonly failures: ReadonlyMap<string, Failure>;
-  readonly entries: Entries;
-  readonly saver?: Saver;
+export interface Turns extends Pick<Member, Shared> {
   /** Those beyond the metrics of every node. */
   readonly metrics?: readonly Metric[];
   problem(): string;
@@ -30,8 +26,6 @@ export interface Turns {
   lastPartner(): string;
   answeredAt?(neighbor: string): number | undefined;
   inspectClock?(): MessageInitShape<typeof NodeClockSchema>;
-  /** Resolves to why the node is not ready, or to null if it is. */
-  checkReadiness(): Promise<string | null>;
   /** Returns the reply to a peer's message, or null if it is invalid. It begins a save, but does not wait for it. */
   answer(message: unknown): PeerMessage | null;
   /**
@@ -46,14 +40,6 @@ export interface Turns {
   configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
   /** As `EmbeddedNode.gossip`. */
   takeTurn(): Promise<unknown>;
-  /** Is called once the node listens. */
-  start(): void;
-  /**
-   * Resolves when the current call has finished.
-   *
-   * @param deadline for a member to hand its entries over, in milliseconds
-   */
-  stop(deadline: number): Promise<unknown>;
 }
 
 export interface TurnParts {

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createMemoryTransport } from '../../transport/memory.ts';
+import { callJson as call } from '../cluster.fixture.ts';
 import { createService, WEB_PLATFORM } from '../service.ts';
 
 const VERSION_1 = readFileSync('testing/data/saved-nodes/version-1.json', 'utf8');
@@ -36,11 +37,6 @@ const createStorage = (text) => ({
 });
 const start = (storage, more) => createService({ ...OPTIONS, storage, ...more }, WEB_PLATFORM);
 
-async function call(node, method, message = {}) {
-  const headers = { 'content-type': 'application/json' };
-  const init = { method: 'POST', headers, body: JSON.stringify(message) };
-  return (await node.fetch(new Request(`http://a/gossip.${method}`, init))).json();
-}
 const inspect = async (node) => (await call(node, 'v1.NodeService/InspectNode')).node;
 
 /** Omits what only the web UI uses, which is not saved. */

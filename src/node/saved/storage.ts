@@ -6,6 +6,7 @@ import { quoted } from '../../base/text/index.ts';
 import { formatState, parseSaved, type Saved } from '../../member/saved/format.ts';
 import type { MemberStorage } from '../../member/saved/journal.ts';
 import { createSaver, type NodeStorage, type Saver } from '../../member/saved/saver.ts';
+import type { GossipNode } from '../node.ts';
 import { createRow } from '../picker.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeWeights } from '../weights.ts';
@@ -52,6 +53,13 @@ export async function openNodeStorage(
     isCurrent: restored !== undefined && stateFile === undefined,
     toFields: (state) => ({ ...owner, ...toSavedState(state) }),
   };
+}
+
+/** It leaves the loaded text behind, which can be large. */
+export function toMemberStorage(storage: OpenedStorage, node: GossipNode): MemberStorage {
+  const { medium, entries, isCurrent, toFields } = storage;
+  const readOwner = () => toFields({ node: node.snapshot(), problem: node.failure() });
+  return { medium, entries, isCurrent, readOwner };
 }
 
 /** Returns the saver of a node under a runner, which replaces the text after any change. */
