@@ -1,4 +1,4 @@
-import { isRecord } from '../../base/schema/record.ts';
+import { isRecord, tryParseJson } from '../../base/schema/record.ts';
 
 /** The first difference between a stored object and the same object from the repeated run. */
 export interface Difference {
@@ -158,12 +158,8 @@ function diffBytes(stored: Uint8Array, repeated: Uint8Array): Found {
 }
 
 function parseJsonObject(text: string): object | null {
-  try {
-    const json: unknown = JSON.parse(text);
-    return isRecord(json) ? json : null;
-  } catch {
-    return null;
-  }
+  const json = tryParseJson(text);
+  return isRecord(json) ? json : null;
 }
 
 /** Quotes a string, escapes its control characters, and truncates it. */

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
 import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
+import { isObject, tryParseJson } from '../../base/schema/record.ts';
 import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './client.ts';
 import {
   type ApiAccess,
@@ -193,8 +194,8 @@ export function createSender(connection: ApiConnection, retryTimeoutMs: number):
   });
 
   function object(text: string, request: DescribedRequest): object {
-    const value = parseJsonObject(text);
-    if (value === null) throw createNotKubernetesError(describeRequest(request));
+    const value = tryParseJson(text);
+    if (!isObject(value)) throw createNotKubernetesError(describeRequest(request));
     return value;
   }
 
@@ -240,23 +241,14 @@ export async function readResponseError(
   subject: RequestSubject,
 ): Promise<KubernetesError> {
   const text = await readResponseText(response);
-  const apiStatus: ApiStatus = parseJsonObject(text) ?? { message: text };
+  const json = tryParseJson(text);
+  const apiStatus: ApiStatus = isObject(json) ? json : { message: text };
   return createResponseError(
     subject,
     response.statusCode ?? 0,
     apiStatus,
     response.headers['retry-after'],
   );
-}
-
-/** Parses a JSON object. Returns null for any other input. */
-function parseJsonObject(text: string): object | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' ? value : null;
-  } catch {
-    return null;
-  }
 }
 
 /** Returns the name of a kind in RBAC and messages: `pods`, `jobs.batch`, `simulations.gossip.io/status`. */

@@ -1,5 +1,5 @@
 import { GossipError } from '../../base/errors/index.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { toRecord, tryParseJson } from '../../base/schema/record.ts';
 import { fieldError } from '../../graph/formats/index.ts';
 import type { Assignment } from '../../simulator/manifests/assignment.ts';
 import { tableFilesSchema } from '../../simulator/manifests/manifest.ts';
@@ -64,12 +64,8 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
 }
 
 function parseTableFiles(annotation = 'null'): Assignment['tableFiles'] {
-  try {
-    return tableFilesSchema.safeParse(JSON.parse(annotation)).data;
-  } catch {
-    // The names only label results, so a broken annotation must not stop the Simulation.
-    return undefined;
-  }
+  // The names only label results, so a broken annotation must not stop the Simulation.
+  return tableFilesSchema.safeParse(tryParseJson(annotation)).data;
 }
 
 /** Returns the valid fields of a status, and drops the others. */

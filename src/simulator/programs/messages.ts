@@ -4,7 +4,7 @@
  * `gossip` of a message's body, and in messages to the address `gossip`.
  */
 import * as z from 'zod';
-import { isObject } from '../../base/schema/record.ts';
+import { isObject, tryParseJson } from '../../base/schema/record.ts';
 import { quoted } from '../../base/text/index.ts';
 
 /** A message that a program has written. */
@@ -90,10 +90,8 @@ export function formatTopology(neighbors: readonly (readonly number[])[]): strin
 
 /** Parses a line of a program's stdout. Throws if it is not a message. */
 export function parseMessage(line: string): Message {
-  let message: unknown;
-  try {
-    message = JSON.parse(line);
-  } catch {
+  const message = tryParseJson(line);
+  if (message === undefined) {
     throw new Error(
       `the program wrote ${quoted(line)} to stdout, which is not JSON: write one message per line to stdout, and all other text to stderr`,
     );

@@ -8,6 +8,7 @@ import type {
   ListSimulationsResponseSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { tryParseJson } from '../../../../base/schema/record.ts';
 import type { PartialRunRow } from '../../../../simulator/results/index.ts';
 import { compareKeys, type Storage } from '../../../../storage/index.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
@@ -130,19 +131,12 @@ function pageToken(place: readonly (string | number)[]): string {
  */
 function parsePageToken<T>(token: string, schema: z.ZodType<T>): T | null {
   if (token === '') return null;
-  const result = schema.safeParse(token.length > MAX_TOKEN_LENGTH ? null : decodeJson(token));
+  const text = token.length > MAX_TOKEN_LENGTH ? '' : Buffer.from(token, 'base64url').toString();
+  const result = schema.safeParse(tryParseJson(text));
   if (result.success) return result.data;
   throw invalid(
     'page_token: invalid token. Use next_page_token of the previous response; leave it empty for the first page',
   );
-}
-
-function decodeJson(token: string): unknown {
-  try {
-    return JSON.parse(Buffer.from(token, 'base64url').toString());
-  } catch {
-    return null;
-  }
 }
 
 /** Returns the requested page size, or `defaultSize` for 0. Throws ConnectError if it is larger than `max`. */
