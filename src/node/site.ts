@@ -30,6 +30,8 @@ import { configureNode } from './steps/configure.ts';
 import { withStatus } from './steps/statuses.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
+const SEALED_SIZE = { readMaxBytes: MAX_SEALED_BYTES };
+
 /** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
 export type Audience = 'anyone' | 'loopback' | 'certified';
 
@@ -82,10 +84,10 @@ export function createNodeSite(
   // Even an empty list would replace the server's interceptors.
   const saving = controller.hasStorage ? { interceptors: [saveBeforeResponse] } : {};
   // A node with a period has no run to repeat: its reads need not wait for a storage that may hang, and its stop lasts.
-  const { reading, sized, stopGate } =
+  const { reading, sized, stopGate, admitNeighbor } =
     period === undefined
-      ? { reading: saving, sized: {}, stopGate: requestGate }
-      : { reading: {}, sized: { readMaxBytes: MAX_SEALED_BYTES }, stopGate: admitOwner };
+      ? { reading: saving, sized: {}, stopGate: requestGate, admitNeighbor: admitPlain }
+      : { reading: {}, sized: SEALED_SIZE, stopGate: admitOwner, admitNeighbor: requirePeerToken };
   const findFault = () => (controller.cannotSave() ? 'cannot save its state: see its log' : null);
 
   return {
@@ -118,7 +120,7 @@ export function createNodeSite(
       router.rpc(EntryService.method.delete, entries.delete, guarded);
       router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized });
       router.service(NeighborService, implementNeighborService(opened), {
-        requestGate: (context) => admitNeighbor(settings, context),
+        requestGate: (context) => void admitNeighbor(settings, context),
         ...saving,
         ...sized,
       });
@@ -136,23 +138,20 @@ export function createNodeSite(
   };
 }
 
-function admitNeighbor(
-  { token, peerToken, period, nameOption }: NodeSettings,
-  { requestHeader }: HandlerContext,
-): void {
-  const option = nameOption('peerToken');
-  if (peerToken === undefined) {
-    if (token === undefined && period === undefined) return;
-    throw new ConnectError(
-      `this node requires a token, but has none for exchanges over HTTP: give it and its neighbors the same ${option}`,
-      Code.PermissionDenied,
-    );
-  }
-  // A sealed message proves the token itself.
-  if (period !== undefined) return;
-  if (tokensMatch(peerToken, requestHeader.get(PEER_TOKEN_HEADER) ?? '')) return;
+/** That is enough for sealed messages, which prove the token themselves. */
+function requirePeerToken({ peerToken, nameOption }: NodeSettings): string {
+  if (peerToken !== undefined) return peerToken;
   throw new ConnectError(
-    `the header ${PEER_TOKEN_HEADER} is missing or wrong: give this node and its neighbors the same ${option}`,
+    `this node requires a token, but has none for exchanges over HTTP: give it and its neighbors the same ${nameOption('peerToken')}`,
+    Code.PermissionDenied,
+  );
+}
+
+function admitPlain(settings: NodeSettings, { requestHeader }: HandlerContext): void {
+  if (settings.token === undefined && settings.peerToken === undefined) return;
+  if (tokensMatch(requirePeerToken(settings), requestHeader.get(PEER_TOKEN_HEADER) ?? '')) return;
+  throw new ConnectError(
+    `the header ${PEER_TOKEN_HEADER} is missing or wrong: give this node and its neighbors the same ${settings.nameOption('peerToken')}`,
     Code.Unauthenticated,
   );
 }
