@@ -5,28 +5,41 @@
  *   node build.ts --external   imports the dependencies from node_modules, for an install from git
  *
  * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the
- * checkout.
+ * checkout. The two largest, the web UI and the renderer of SVG, are compressed.
  */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, globSync } from 'node:fs';
-import { cp, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
-import { join, relative, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { brotliCompressSync, constants } from 'node:zlib';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
+import {
+  buildLibrary,
+  EXPORTS,
+  errorsOfLibrary,
+  NODE_ONLY,
+  OUTPUT,
+  shortenDependencies,
+} from './scripts/library.ts';
 import { copyManual } from './scripts/manual.ts';
+import { reduceSourceMaps } from './scripts/source-maps.ts';
 import { collectLicenses } from './src/apps/licenses/collect.ts';
 import { trackBundledFiles } from './src/apps/licenses/plugin.ts';
+import { PACKED_PAGE, readPageFiles } from './src/apps/web-ui/server/page-folder.ts';
+import { PACKED_RESVG } from './src/simulator/pictures/render.ts';
 import { BUILTIN_FOLDER, findBuiltinNames } from './src/strategies/files/builtin-folder.ts';
 
 const DIST = 'dist';
 const { '#cli': CLI, '#host': HOST } = manifest.imports;
-/** The only dependency that cannot be bundled completely: the program reads its WebAssembly file. */
-const RESVG = '@resvg/resvg-wasm';
+const WEB_UI = 'src/apps/web-ui/web';
+/** The entry points of threads. Vite bundles those of the web UI. */
+const WORKERS = globSync('src/**/*.worker.ts', { exclude: [WEB_UI] }).sort();
 
 /** Files that are copied unchanged. */
 const ASSETS = [
@@ -41,13 +54,11 @@ const ASSETS = [
   'src/simulator/pictures/font/OFL.txt',
   'src/analysis/report/document/page.css',
   'src/analysis/report/document/page.js',
-  'src/apps/web-ui/web/dist',
 ];
-const RESVG_FILES = [`node_modules/${RESVG}/index_bg.wasm`, `node_modules/${RESVG}/package.json`];
 
 /** Build the main UI first: it clears the output directory. */
 const WEB_UI_CONFIGS = ['', 'offline/', 'playground/'].map(
-  (folder) => `src/apps/web-ui/web/${folder}vite.config.ts`,
+  (folder) => `${WEB_UI}/${folder}vite.config.ts`,
 );
 
 /**
@@ -87,6 +98,31 @@ function oneChunkFor(module: string): Plugin {
     },
   };
 }
+
+/**
+ * Bundles only the two classes of the Kubernetes client that the program uses. Its generated API would add 5 MB, and
+ * undici, which only that API needs, 1 MB.
+ */
+const trimKubernetesClient: Plugin = {
+  name: 'trim-kubernetes-client',
+  setup({ onResolve, onLoad }) {
+    if (external) return;
+    const client = '@kubernetes/client-node';
+    onResolve({ filter: /^@kubernetes\/client-node$/ }, ({ path }) => ({
+      path,
+      namespace: 'client',
+    }));
+    onLoad({ filter: /.*/, namespace: 'client' }, () => ({
+      contents: `export { KubeConfig } from '${client}/dist/config.js';
+        export { Exec } from '${client}/dist/exec.js';`,
+      resolveDir: '.',
+    }));
+    onResolve({ filter: /^(\.\/gen\/index\.js|undici)$/ }, ({ path, importer }) =>
+      importer.endsWith(join(client, 'dist/config.js')) ? { path, namespace: 'unused' } : null,
+    );
+    onLoad({ filter: /.*/, namespace: 'unused' }, () => ({ contents: 'module.exports = {}' }));
+  },
+};
 
 /** Selects the browser build of unicode-properties' data, because the Node build reads it from a file at run time. */
 const inlineUnicodeData: Plugin = {
@@ -133,10 +169,13 @@ if (hostModules.some((path) => path.includes('/@kubernetes/'))) {
   throw new Error('gossip node must not import the Kubernetes client, which is slow to load');
 }
 // Each group is bundled separately, because every further entry point splits shared code into more files to load.
+// The threads are the exception: a group of their own would repeat 5 MB of the command's code.
 const modules = [
-  ...(await bundle([CLI], oneChunkFor('src/apps/cli/run/command.ts'))),
+  ...(await bundle(
+    [CLI, ...WORKERS, 'src/base/runtime/program-files.ts'],
+    oneChunkFor('src/apps/cli/run/command.ts'),
+  )),
   ...hostModules,
-  ...(await bundle(['src/base/runtime/program-files.ts', ...globSync('src/**/*.worker.ts')])),
   // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
   ...(await bundle(findBuiltinNames().map((name) => `${BUILTIN_FOLDER}/${name}.ts`))),
   ...(await bundle(NODE_ONLY, errorsOfLibrary)),
@@ -144,9 +183,10 @@ const modules = [
 ];
 for (const configFile of WEB_UI_CONFIGS) modules.push(...(await bundleWebUi(configFile)));
 
-for (const path of external ? ASSETS : [...ASSETS, ...RESVG_FILES]) {
-  await cp(path, join(DIST, path), { recursive: true });
-}
+reduceSourceMaps(DIST);
+for (const path of ASSETS) await cp(path, join(DIST, path), { recursive: true });
+await writeCompressed(PACKED_RESVG, await readFile('node_modules/@resvg/resvg-wasm/index_bg.wasm'));
+await packWebUi();
 copyManual(DIST, ASSETS);
 await writeFile(join(DIST, 'COMMIT'), `${findCommit()}\n`);
 await writeFile(join(DIST, 'package.json'), `${JSON.stringify(createManifest(), null, 2)}\n`);
@@ -169,7 +209,14 @@ async function bundle(entryPoints: string[], ...plugins: Plugin[]): Promise<stri
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [lazyBuiltins, inlineUnicodeData, bundleGrpcExporter, ...plugins],
+    plugins: [
+      lazyBuiltins,
+      inlineUnicodeData,
+      bundleGrpcExporter,
+      trimKubernetesClient,
+      shortenDependencies,
+      ...plugins,
+    ],
   });
   checkDynamicImports(metafile);
   return Object.keys(metafile.inputs);
@@ -194,6 +241,22 @@ async function bundleWebUi(configFile: string): Promise<string[]> {
   return [...files].map((path) => relative('.', path).replaceAll(sep, '/'));
 }
 
+/** Writes the built web UI as one compressed file. Its three parts share most of their code, which is then stored once. */
+async function packWebUi(): Promise<void> {
+  const folder = `${WEB_UI}/dist/`;
+  const files = [...(await readPageFiles(pathToFileURL(folder)))]
+    .map(([path, bytes]) => [path, bytes.toString('latin1')])
+    .sort();
+  await writeCompressed(folder + PACKED_PAGE, JSON.stringify(files));
+}
+
+async function writeCompressed(path: string, content: string | Buffer): Promise<void> {
+  // The highest quality takes several times as long. The largest window spans the whole web UI.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  await mkdir(dirname(join(DIST, path)), { recursive: true });
+  await writeFile(join(DIST, path), brotliCompressSync(content, { params }));
+}
+
 /** Returns the commit that is built, with "-dirty" if files differ from it. The Dockerfile passes it as GOSSIP_COMMIT. */
 function findCommit(): string {
   if (process.env.GOSSIP_COMMIT) return process.env.GOSSIP_COMMIT;
@@ -216,8 +279,6 @@ function createManifest(): object {
     bin,
     imports: { '#cli': CLI.replace(/ts$/, 'js'), '#host': HOST.replace(/ts$/, 'js') },
     exports: EXPORTS,
-    ...(external
-      ? { dependencies }
-      : { dependencies: { [RESVG]: dependencies[RESVG] }, bundleDependencies: [RESVG] }),
+    ...(external && { dependencies }),
   };
 }

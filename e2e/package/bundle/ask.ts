@@ -44,9 +44,9 @@ export async function servicesAt(url: string): Promise<string> {
   return `health ${status}, services ${names.join(' ')}`;
 }
 
-/** Returns the paths of the files that a page consists of, in the folder of a program. */
-export function pageFiles(program: string): string[] {
-  const folder = join(program, 'src/apps/web-ui/web/dist');
+/** Returns the paths of the files that the checkout's page consists of. The bundle has them in one file. */
+export function pageFiles(): string[] {
+  const folder = 'src/apps/web-ui/web/dist';
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length))

@@ -52,7 +52,7 @@ const SERVERS: Readonly<Record<string, Server>> = {
   },
   page: {
     args: ['serve', '--results', results],
-    paths: ['/metrics', '/healthz', '/', ...pageFiles(program)],
+    paths: ['/metrics', '/healthz', '/', ...pageFiles()],
     calls: true,
   },
   host: { args: ['host', ...here], paths: ['/metrics', '/healthz'], calls: true },

@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { brotliDecompressSync } from 'node:zlib';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { resolveProgramFile } from '../../base/runtime/index.ts';
 
@@ -11,6 +13,9 @@ export interface Renderer {
 
 /** The font for all text. It is bundled, so that pictures do not depend on the machine's fonts. */
 export const FONT = 'Inter';
+
+/** Where the package has the WebAssembly of resvg. A checkout reads it from node_modules. */
+export const PACKED_RESVG = 'src/simulator/pictures/resvg.wasm.br';
 
 /** Matches the characters that the small Latin font may lack. */
 const NOT_LATIN = /[^\n -\u00ff…]/;
@@ -25,10 +30,13 @@ export function openRenderer(): Promise<Renderer> {
 
 async function open(): Promise<Renderer> {
   const { resolve } = createRequire(import.meta.url);
+  const packed = resolveProgramFile(PACKED_RESVG);
   const readFont = (name: string) =>
     readFile(resolveProgramFile(`src/simulator/pictures/font/${name}-400.woff2`));
   const [program, latin, ...allScripts] = await Promise.all([
-    readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')),
+    existsSync(packed)
+      ? readFile(packed).then(brotliDecompressSync)
+      : readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')),
     readFont('inter-latin'),
     readFont('inter'),
     // The fallback for the scripts that Inter lacks.

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { Command } from 'commander';
@@ -7,7 +6,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { offlineFolder, playgroundFolder } from '../../web-ui/server/index.ts';
+import { readPageParts } from '../../web-ui/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
@@ -22,7 +21,7 @@ import {
   simulationsNamed,
 } from '../results/location.ts';
 import { notice } from '../terminal/print.ts';
-import { exportedDocument, type PageParts, playgroundDocument } from './document.ts';
+import { exportedDocument, playgroundDocument } from './document.ts';
 import { gatherExportData, openSource } from './gather.ts';
 
 interface ExportFlags extends CodeFlags {
@@ -64,8 +63,7 @@ export function pageCommand(done: (code: number) => void): Command {
     .examples('gossip page playground --output playground.html')
     .action(({ output }: Pick<ExportFlags, 'output'>) =>
       runStoppable(done, async () => {
-        const parts = await readParts(await playgroundFolder(notice), 'playground');
-        const document = playgroundDocument(parts);
+        const document = playgroundDocument(await readPageParts('playground', notice));
         await writePage(output, document);
         console.log(`${output}: ${megabytes(Buffer.byteLength(document))}`);
         return 0;
@@ -76,14 +74,6 @@ export function pageCommand(done: (code: number) => void): Command {
 
 function writePage(path: string, content: string): Promise<void> {
   return writeOutputs([{ flag: '--output', path, mark: MARKS.page, content }]);
-}
-
-/** Reads the script, the stylesheet and the licenses of a page from the build output folder. */
-async function readParts(folder: URL, name: string): Promise<PageParts> {
-  const [script, style, licenses] = await Promise.all(
-    ['js', 'css', 'licenses.md'].map((end) => readFile(new URL(`${name}.${end}`, folder), 'utf8')),
-  );
-  return { script, style, licenses };
 }
 
 async function exportPage(
@@ -104,8 +94,7 @@ async function exportPage(
     storage: 'exported page',
   });
   const exported = await gatherExportData(source, server, folders, signal, notice);
-  const parts = await readParts(await offlineFolder(notice), 'offline');
-  const document = exportedDocument(exported, parts);
+  const document = exportedDocument(exported, await readPageParts('offline', notice));
   const bytes = Buffer.byteLength(document);
   if (bytes > MAX_PAGE_BYTES) {
     throw inputError(

@@ -7,5 +7,5 @@
  * stops and restarts them.
  */
 export type { NodeRights } from './hosts.ts';
-export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';
+export { pageFolder, readPageParts } from './page-folder.ts';
 export { serveSimulations } from './server.ts';

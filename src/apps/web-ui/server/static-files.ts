@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
-import { extname, join, relative, sep } from 'node:path';
+import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { HttpHandler } from '../../../server/http/index.ts';
+import { readPageFiles } from './page-folder.ts';
 
 // This module avoids the existing static file libraries. `sirv` leaks open files when clients disconnect, and throws on
 // some range requests. `send` does not compress responses.
@@ -42,12 +42,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export async function readStaticFiles(folder: URL): Promise<StaticFiles> {
   const root = fileURLToPath(folder);
   const files = new Map<string, StaticFile>();
-  for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue;
-    const file = join(entry.parentPath, entry.name);
-    const path = `/${relative(root, file).split(sep).join('/')}`;
-    files.set(path, staticFile(path, await readFile(file)));
-  }
+  for (const [path, bytes] of await readPageFiles(folder)) files.set(path, staticFile(path, bytes));
   const index = files.get('/index.html');
   if (index === undefined) throw new GossipError('failed', `there is no index.html in ${root}`);
   files.set('/', index);
