@@ -29,7 +29,7 @@ provide() {
 # why_absent NEED…: prints the reason and succeeds if one of these things is absent and cannot be installed.
 why_absent() {
   if [[ " $* " == *' data '* && ! -d $GOSSIP_DATA ]]; then
-    echo 'needs public data that is not in the repository: set GOSSIP_DATA, as CONTRIBUTING.md says'
+    echo 'needs public data that is not in the repository: set GOSSIP_DATA, as docs/project/validation.md says'
   elif [[ " $* " == *' cluster '* && -z ${KUBECONFIG:-} && ! -x ../shared/kube/build ]]; then
     echo 'needs a Kubernetes cluster: set KUBECONFIG, or provide ../shared/kube to create one'
   elif [[ " $* " == *' containers '* && ! -x ../shared/kube/build ]] && ! docker info >/dev/null 2>&1; then
@@ -151,5 +151,5 @@ need_containers() {
 # need_root: the user root, to mount a small disk or to create network namespaces
 need_root() { [ "$(id -u)" = 0 ] || missing 'run this suite as root: sudo -E env "PATH=$PATH" .ci/run SUITE'; }
 
-# need_data: public runs and networks in the folder that GOSSIP_DATA names; see CONTRIBUTING.md
+# need_data: public runs and networks in the folder that GOSSIP_DATA names; see docs/project/validation.md
 need_data() { ls -d "$GOSSIP_DATA"/{published,sirocchi/open.csv,networks}; }

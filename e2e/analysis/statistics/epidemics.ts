@@ -33,7 +33,7 @@ console.log(`${comparisons} comparisons; Bonferroni's limit on |z| is ${limit.to
 for (const reference of references) {
   const name = `${reference.model} on ${basename(reference.graph)}`;
   if (!existsSync(publicData(reference.graph))) {
-    skip(name, 'needs public data: set GOSSIP_DATA, as CONTRIBUTING.md says');
+    skip(name, 'needs public data: set GOSSIP_DATA, as docs/project/validation.md says');
     continue;
   }
   const runs = await simulateCase(reference);

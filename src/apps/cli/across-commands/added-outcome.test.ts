@@ -1,4 +1,4 @@
-// The steps of CONTRIBUTING.md for a new timed outcome: its declaration is all that the commands need.
+// The steps of docs/project/recipes.md for a new timed outcome: its declaration is all that the commands need.
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
