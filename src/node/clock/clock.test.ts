@@ -169,16 +169,18 @@ test('warns of a timetable, and of a sweep', async () => {
   assert.match((await start(refuse, sweep)).lines.join(), 'give each parameter one value');
 });
 
-test('refuses the calls of a runner', async () => {
-  const { node } = await start(refuse);
-  for (const method of ['Gossip/Gossip', 'Gossip/Reset', 'v1.NodeService/ConfigureNode']) {
-    assert.equal(await call(node, method), {
-      code: 'failed_precondition',
-      message:
-        'a takes its own turns: give it news with OfferValue, or start it without period to let a runner drive it',
-    });
-  }
-});
+for (const contacts of [{}, { neighbors: undefined, join: ['up'] }]) {
+  test(`refuses the calls of a runner, ${contacts.join ? 'as a member' : 'in a graph'}`, async () => {
+    const { node } = await start(refuse, contacts);
+    for (const method of ['Gossip/Gossip', 'Gossip/Reset', 'v1.NodeService/ConfigureNode']) {
+      assert.equal(await call(node, method), {
+        code: 'failed_precondition',
+        message:
+          'a takes its own turns: give it news with OfferValue, or start it without period to let a runner drive it',
+      });
+    }
+  });
+}
 
 test('its history and its saved state stay bounded', async () => {
   let text = null;

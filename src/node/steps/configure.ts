@@ -15,7 +15,6 @@ export async function configureNode(
   request: ConfigureNodeRequest,
   isAbandoned: IsAbandoned,
 ): Promise<Record<string, never>> {
-  const { name, neighbors } = settings;
   const simulation = {
     repetitions: request.repetitions ?? settings.repetitions,
     seed: request.seed === undefined ? settings.seed : Number(request.seed),
@@ -24,7 +23,8 @@ export async function configureNode(
   };
   const runnerId = request.runnerId || crypto.randomUUID();
   const { skippedRuns, isUniform, value } = request;
-  const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
+  // Only the simulation is in question, but options are incomplete without these two.
+  const problems = [...findProblems({ name: 'a', neighbors: ['b'], ...simulation })];
   if (runnerId.length > MAX_RUNNER_ID_LENGTH)
     problems.push(`runnerId is too long: it must have at most ${MAX_RUNNER_ID_LENGTH} characters`);
   if (skippedRuns > MAX_SKIPPED_RUNS)
