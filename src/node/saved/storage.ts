@@ -64,14 +64,15 @@ export function toMemberStorage(storage: OpenedStorage, node: GossipNode): Membe
 
 /** Returns the saver of a node under a runner, which replaces the text after any change. */
 export function createRunSaver(storage: OpenedStorage, read: () => SavedState, log: Log): Saver {
+  const { medium, entries, toFields } = storage;
   /** What the medium holds, if that is known. */
   let stored = storage.text;
 
   async function write(): Promise<void> {
-    const text = formatState(storage.toFields(read()), storage.entries);
+    const text = formatState(toFields(read()), entries);
     if (text === stored) return;
     stored = null;
-    await storage.medium.save(text);
+    await medium.save(text);
     stored = text;
   }
 
