@@ -6,8 +6,8 @@
  * logs its writes in the order of their arrival, and keeps one hash of them all.
  *
  * **Wire** (wire/). A request and its reply are notes, sealed under the cluster's token. Each has the hash of its
- * sender's store, and the writes in it are merged. A request may be a replay, but a reply is bound to its request, so
- * only replies change what a member believes of a peer's log.
+ * sender's store, and the member that it is meant for merges its writes. A request may be a replay, but a reply is
+ * bound to its request, so only replies advance a repair.
  *
  * **Turns** (partners.ts, calls.ts). Once per period, the member's owner starts a turn, which calls the neighbor that
  * the owner's partner choice picks. A call may carry one integer of the owner each way: the payload.
@@ -20,18 +20,19 @@
  * brings whatever a broadcast has missed, and all entries to a new member.
  *
  * **Membership** (membership/). A member joins by calling a seed, and announces its address in a record: a write under
- * a reserved key, which spreads like any other. Each call to a neighbor is also a probe. After five failed turns, the
- * caller marks the record as suspect. The member refutes that with a later write, so the record's stamp serves as
- * SWIM's incarnation number. Otherwise, each member drops it 15 turns later, and keeps trying to reconnect, which heals
- * partitions. A graph has no records: its neighbors are those of the settings, and callers that answer a call.
+ * a reserved key, which spreads like any other. The calls of turns and broadcasts are also probes. If those of a member
+ * keep failing, the caller marks its record as suspect. The member refutes that with a later write, so the record's
+ * stamp serves as SWIM's incarnation number. Otherwise, the others drop it 15 turns later, and keep trying to
+ * reconnect, which heals partitions. A graph has no records: its neighbors are those of the settings, and callers that
+ * answer a call.
  *
  * **Readiness** (readiness.ts). A member is ready once it has caught up with a ready one, or has looked for one in vain.
  *
  * **Leaving** (hand-over.ts). A member that stops refuses writes, deletes its record, and pushes its log until a
- * neighbor that stays has all of it.
+ * neighbor that stays has all of it, or until a deadline.
  *
- * **Saved state** (saved/). With a storage, the member appends its new writes after each call. A restart loads them,
- * and draws a new origin.
+ * **Saved state** (saved/). With a storage, the member saves after each call: it appends its new writes, and from time
+ * to time replaces the whole text. A restart loads that, and draws a new origin.
  *
  * member.ts puts these parts together. Each keeps its own state for a peer (peer.ts). The member has no listener and no
  * periodic timer: its owner passes it requests, and starts its turns.

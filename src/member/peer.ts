@@ -1,8 +1,8 @@
 import type { NamedAddress } from '../transport/names.ts';
 
 /**
- * Another node at one address. Each part of a member keeps what it knows of a peer under this object, so a new object
- * starts afresh, and all is forgotten with the old one. To forget costs only bytes.
+ * Another node at one address. Each part of a member keeps what it knows of that address under this object, so a
+ * new object starts afresh, and all is forgotten with the old one. To forget costs only bytes.
  */
 export interface Peer extends NamedAddress {
   /** A seed may have any name. */

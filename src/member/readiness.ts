@@ -1,6 +1,6 @@
 /**
- * Whether a member should get clients' calls yet. It is ready once it has caught up with a neighbor that
- * is ready. If all start at once, none is, so it is also ready once it has looked for one in vain, after a deadline.
+ * Whether a member should get clients' calls yet. It is ready once it has caught up with a neighbor that is ready.
+ * If all start at once, none is, so it is also ready once it has looked for one in vain, after a deadline.
  * A neighbor that rejects its token, or that has more entries for it, postpones that deadline. A member stays ready.
  */
 import { adviseOnToken } from '../transport/transport.ts';
