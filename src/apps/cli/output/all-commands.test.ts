@@ -160,7 +160,7 @@ const WRITERS = [
   'base/runtime/disk-cache.ts',
   'kubernetes/submit/fetch.ts',
   // The storage of a node's state, and that of results.
-  'node/saved/state-file.ts',
+  'member/saved/state-file.ts',
   'storage/directory.ts',
   'storage/file-system.ts',
   // `npm run generate`.
