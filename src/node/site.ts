@@ -31,6 +31,8 @@ import { withStatus } from './steps/statuses.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
 const SEALED_SIZE = { readMaxBytes: MAX_SEALED_BYTES };
+/** By default, Connect drops an unknown field, so a `Put` with a `ttl` would succeed, and last forever. */
+const STRICT_JSON = { jsonOptions: { ignoreUnknownFields: false } };
 
 /** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
 export type Audience = 'anyone' | 'loopback' | 'certified';
@@ -116,9 +118,9 @@ export function createNodeSite(
       );
       router.service(NewsService, implementNewsService(controller), guarded);
       const entries = implementEntryService(controller);
-      router.service(EntryService, entries, owned);
-      router.rpc(EntryService.method.delete, entries.delete, guarded);
-      router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized });
+      router.service(EntryService, entries, { ...owned, ...STRICT_JSON });
+      router.rpc(EntryService.method.delete, entries.delete, { ...guarded, ...STRICT_JSON });
+      router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized, ...STRICT_JSON });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => void admitNeighbor(settings, context),
         ...saving,

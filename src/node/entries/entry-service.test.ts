@@ -83,7 +83,7 @@ testCluster('answers plain JSON, and says what is wrong with it', async ({ serve
   assert.equal(await call(node, 'Delete', { key: 'k' }), {});
   assert.is((await call(node, 'Get', { key: 'k' })).code, 'not_found');
   for (const [request, problem] of [
-    [{ key: 'k', valeu: 'v' }, 'value is missing'],
+    [{ key: 'k' }, 'value is missing'],
     [{ value: 'v' }, 'key is missing'],
     [{ key: '\0b', value: 'v' }, 'U+0000'],
     [{ key: 'k', value: '\uD800' }, 'value'],
@@ -94,6 +94,35 @@ testCluster('answers plain JSON, and says what is wrong with it', async ({ serve
   }
   assert.equal(await call(node, 'List'), {});
 });
+
+const JSON_ENTRANCES = {
+  'Connect over HTTP/1.1': ['serve', createConnectTransport],
+  'gRPC over HTTP/2': ['serve', createGrpcTransport],
+  'gRPC-web': ['serve', (options) => createGrpcWebTransport({ ...options, httpVersion: '1.1' })],
+  'a fetch handler': ['embed', createConnectTransport],
+};
+
+for (const [entrance, [start, createTransport]] of Object.entries(JSON_ENTRANCES)) {
+  testCluster(`${entrance}: every method refuses an unknown JSON field`, async (cluster) => {
+    const node = await cluster[start]('a', { token: 'secret' });
+    const send = node.fetch ?? fetch;
+    const transport = createTransport({
+      baseUrl: urlOf({ port: node.port ?? 1 }),
+      useBinaryFormat: false,
+      fetch: (url, init) => send(new Request(url, init)),
+    });
+    for (const method of EntryService.methods) {
+      // The request of another method has a field that this one lacks.
+      const isList = method.name === 'List';
+      const { input } = EntryService.method[isList ? 'get' : 'list'];
+      const client = createClient({ ...EntryService, methods: [{ ...method, input }] }, transport);
+      const answer = client[method.localName]({ key: 'k', pageSize: 1 }, { headers: OWNER });
+      const error = await errorOf(answer[Symbol.asyncIterator]?.().next() ?? answer);
+      assert.is(error.code, Code.InvalidArgument, method.name);
+      assert.match(error.message, `"${isList ? 'key' : 'pageSize'}" is unknown`);
+    }
+  });
+}
 
 testCluster('List has each key once, in pages that a gRPC client accepts', async ({ serve }) => {
   const node = await serve('a');

@@ -34,8 +34,9 @@ const call = (node, method, message) =>
 for (const [start, send] of Object.entries(SENDERS)) {
   testCluster(`${start}: only the methods that carry values take over 64 KiB`, async (cluster) => {
     const node = await cluster[start]('a', { token: 'secret' });
-    const padded = (bytes) => ({ key: 'k', value: 'v', padding: 'x'.repeat(bytes) });
-    assert.equal(await call(node, 'Put', padded(MAX_SEALED_BYTES - 100)), {});
+    const padded = (bytes) => ({ padding: 'x'.repeat(bytes) });
+    const { message } = await call(node, 'Put', padded(MAX_SEALED_BYTES - 100));
+    assert.match(message, '"padding" is unknown');
     assert.is((await call(node, 'Put', padded(MAX_SEALED_BYTES))).code, 'resource_exhausted');
     assert.is((await call(node, 'Get', padded(LARGEST.length))).code, 'resource_exhausted');
   });
