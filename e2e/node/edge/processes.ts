@@ -54,10 +54,16 @@ export function startWorker(
   });
 }
 
+/** Returns the exit code of a server, or the signal that has ended it, or null while it runs. */
+export function findExit(name) {
+  const { exitCode, signalCode } = running.get(name);
+  return exitCode ?? signalCode;
+}
+
 /** Signals the process group, because workerd is a child of wrangler. Resolves when the server has ended. */
 export async function kill(name, signal = 'SIGKILL') {
+  if (findExit(name) !== null) return;
   const child = running.get(name);
-  if ((child.exitCode ?? child.signalCode) !== null) return;
   process.kill(-child.pid, signal);
   await once(child, 'close');
 }
