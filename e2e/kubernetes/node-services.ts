@@ -82,7 +82,7 @@ async function checkPolicies() {
   assert.deepEqual(describe(spec.egress), [
     'kite host: 50052',
     'kite runner: 8443',
-    'any: 53,5353,8053,53',
+    'any: 53,5353,8053,53,5353,8053',
   ]);
   assert.match(
     describe(read('get', 'networkpolicy', 'gossip-runner').spec.ingress)[1],

@@ -12,11 +12,10 @@ import {
 } from './blueprint.ts';
 import { isEncrypted } from './secret.ts';
 
-/** The ports of DNS servers, which are 5353 with OpenShift and 8053 with Gardener. */
-export const DNS_PORTS = [
-  ...[53, 5353, 8053].map((port) => ({ protocol: 'UDP', port })),
-  { protocol: 'TCP', port: 53 },
-];
+/** The ports of DNS servers, which are 5353 with OpenShift and 8053 with Gardener. Long answers come over TCP. */
+export const DNS_PORTS = ['UDP', 'TCP'].flatMap((protocol) =>
+  [53, 5353, 8053].map((port) => ({ protocol, port })),
+);
 
 /**
  * Returns the headless Service through which the runner finds hosts, at `<job>-<index>.<service>`. These names resolve
