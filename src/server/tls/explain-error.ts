@@ -1,6 +1,7 @@
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseEndpoint, usesTls } from '../endpoint.ts';
 import { type ClientCredentials, ROLE_NAMES } from './credentials.ts';
+import { HOW_TO_RENEW } from './expiry.ts';
 
 const [CERT, KEY, CA] = ['tlsCert', 'tlsKey', 'tlsCa'].map(setting);
 const FLAGS = msg`${CERT}, ${KEY} and ${CA}`;
@@ -38,7 +39,7 @@ function findProblem(
     if (!HUNG_UP.test(text)) return null;
     const fix = isUrl
       ? 'write https:// instead of http://'
-      : msg`add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem ${FOLDER}`;
+      : msg`add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem ${FOLDER}; a node of gossip configure needs only ${CA}`;
     return msg`closed the connection without an answer; if it uses TLS, ${fix}`;
   }
   if (text.includes('wrong version number')) {
@@ -46,7 +47,7 @@ function findProblem(
     return msg`does not use TLS: remove ${FLAGS}, start the server with these flags too, or give it as http://${address}`;
   }
   if (text.includes('certificate has expired'))
-    return 'has a certificate that has expired: run "gossip certificates" to create new certificates, and use them for both the host and this command';
+    return `has a certificate that has expired: ${HOW_TO_RENEW}`;
   if (text.includes('certificate is not yet valid'))
     return 'has a certificate that is not valid yet: check the clock of this machine';
   if (text.includes("does not match certificate's altnames")) {

@@ -1,5 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 
+export const DAY_MS = 86_400_000;
+
 const CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----.*?-----END [A-Z0-9 ]*-----/gs;
 
 /** Returns the certificates in a PEM text, in their order. As in OpenSSL, a damaged one ends the list. */
@@ -13,6 +15,11 @@ export function parseCertificates(pem: string): X509Certificate[] {
     }
   }
   return certificates;
+}
+
+/** Returns the days until a certificate expires, which are negative afterward. */
+export function countDaysLeft({ validTo }: X509Certificate): number {
+  return (Date.parse(validTo) - Date.now()) / DAY_MS;
 }
 
 /** Whether a certificate has begun to be valid, and has not expired. */

@@ -9,6 +9,7 @@ import {
 } from '../../base/errors/index.ts';
 import { recordInput } from '../../base/runtime/input-files.ts';
 import type { Credentials } from './credentials.ts';
+import { HOW_TO_RENEW } from './expiry.ts';
 import { isCurrent, parseCertificates } from './pem.ts';
 
 /** The paths of the credential files. Each key is named after the corresponding flag. */
@@ -102,7 +103,7 @@ function requireCurrent(
   const early = certificates.find(({ validFrom }) => Date.now() < Date.parse(validFrom));
   throw inputError(
     early === undefined
-      ? msg`${flag} ${file} expired at ${certificates[0].validTo}: create a new certificate`
+      ? msg`${flag} ${file} expired at ${certificates[0].validTo}: ${HOW_TO_RENEW}`
       : msg`${flag} ${file} is not valid before ${early.validFrom}: check the clock of this machine`,
   );
 }

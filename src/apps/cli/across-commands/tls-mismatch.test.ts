@@ -36,7 +36,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'an expired host': [
     old.host,
     ours.runner,
-    /certificate that has expired: run "gossip certificates" to create new/,
+    /certificate that has expired: repeat the command that made it/,
   ],
   'a caller with the role of a host': [
     ours.host,

@@ -1,8 +1,10 @@
 import { join } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import { shellWord } from '../../../base/text/index.ts';
 import { makeCertificates } from '../../../server/tls/make-certificates.ts';
+import { DAY_MS } from '../../../server/tls/pem.ts';
 import { integerFlag } from '../flags/flags.ts';
+import { parseCertificateNames } from '../flags/tls-flags.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
@@ -11,8 +13,6 @@ interface CertificatesFlags {
   readonly days: number;
   readonly name: readonly string[];
 }
-
-const DAY = 86_400_000;
 
 /** Creates the command `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
 export function certificatesCommand(): Command {
@@ -23,13 +23,13 @@ export function certificatesCommand(): Command {
     .option(
       '--name <name,…>',
       'DNS names and IP addresses that browsers use to connect to the hosts',
-      namesFlag,
+      parseCertificateNames,
       ['localhost'],
     )
     .option(...FORCE_FLAG)
     .examples('gossip certificates certificates --name lab.example.org')
     .action(async (folder: string, { days, name }: CertificatesFlags) => {
-      const { runner, host } = await makeCertificates(new Date(Date.now() + days * DAY), name);
+      const { runner, host } = await makeCertificates(new Date(Date.now() + days * DAY_MS), name);
       const texts = {
         'ca.pem': runner.ca,
         'runner.pem': runner.cert,
@@ -56,13 +56,4 @@ Start the runner with ca.pem, runner.pem and runner-key.pem:
 function flagsFor(folder: string, role: string): string {
   const file = (name: string) => shellWord(join(folder, `${name}.pem`));
   return `--tls-cert ${file(role)} --tls-key ${file(`${role}-key`)} --tls-ca ${file('ca')}`;
-}
-
-function namesFlag(text: string, before: readonly string[] = []): string[] {
-  const names = text.split(',').map((name) => name.trim());
-  if (names.every((name) => /^(\*\.)?[\w-]+(\.[\w-]+)*$|^[\da-f:]+$/i.test(name)))
-    return [...before, ...names];
-  throw new InvalidArgumentError(
-    'It must be a list of host names or IP addresses, such as lab.example.org,10.0.0.7.',
-  );
 }

@@ -37,7 +37,7 @@ test('rejects invalid certificate and key files, and names the flag', async () =
       ca,
       /--tls-key .*other-key\.pem is not the key of .*host\.pem: pass a certificate/,
     ],
-    [old, key, ca, /--tls-cert .*old\.pem expired at .*: create a new certificate/],
+    [old, key, ca, /--tls-cert .*old\.pem expired at .*: repeat the command that made it/],
   ];
   for (const [cert, key, ca, said] of cases) {
     const files = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca];

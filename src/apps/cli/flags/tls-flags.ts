@@ -1,4 +1,5 @@
-import type { Command } from 'commander';
+import { isIP } from 'node:net';
+import { type Command, InvalidArgumentError } from 'commander';
 import { inputError, type Message, render } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../base/log.ts';
 import { isLoopback } from '../../../server/address.ts';
@@ -34,6 +35,16 @@ export function tlsOptions(
     );
 }
 
+/** Parses a list of names for a certificate, and adds them to those of the same flag before. */
+export function parseCertificateNames(text: string, before: readonly string[] = []): string[] {
+  const names = text.split(',').map((name) => name.trim());
+  if (names.every((name) => /^(\*\.)?[\w-]+(\.[\w-]+)*$/.test(name) || isIP(name)))
+    return [...before, ...names];
+  throw new InvalidArgumentError(
+    'It must be a list of host names or IP addresses, such as lab.example.org,10.0.0.7.',
+  );
+}
+
 /**
  * Reads the credentials with which hosts and their callers authenticate each other.
  *
@@ -63,14 +74,19 @@ export async function loadClientCredentials(
   return { ca: await readAuthority(tlsCa) };
 }
 
-/** Makes the credentials of a server follow the files of its flags, and logs each renewal. */
+/** Makes the credentials of a server follow the files of its flags, and logs each renewal and a near expiry. */
 export async function keepRenewed<C extends Partial<Credentials>>(
   credentials: C | undefined,
   flags: TlsFlags,
 ): Promise<Renewable<C> | undefined> {
   if (credentials === undefined) return undefined;
   const { renewFromFiles } = await import('../../../server/tls/renewal.ts');
-  return renewFromFiles(credentials, flags, (text) => jsonLog(render(text, spellFlag)));
+  const { watchExpiry } = await import('../../../server/tls/expiry.ts');
+  const log = (text: Message): void => jsonLog(render(text, spellFlag));
+  const renewed = renewFromFiles(credentials, flags, log);
+  if (credentials.cert !== undefined)
+    watchExpiry(() => renewed.current!().cert!, flags.tlsCert!, log);
+  return renewed;
 }
 
 /** An authentication token, and the network addresses that it is sent to or received on. */
