@@ -42,6 +42,8 @@ ENV PATH=/usr/local/bin HOME=/home/node NODE_COMPILE_CACHE=/gossip/compiled
 # Numeric, so that Kubernetes can tell that it is not root. Any other user works too; with group 0 it can write to HOME.
 USER 1000:1000
 WORKDIR /home/node
+# A node with a period saves its entries in its working directory.
+VOLUME /home/node
 ENTRYPOINT ["node", "/gossip/bin/gossip.js"]
 ARG BASE
 ARG VERSION=unknown

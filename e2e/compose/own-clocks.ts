@@ -31,14 +31,30 @@ const file = readFileSync(join(cwd, 'compose.yaml'), 'utf8');
 const tokens = parseEnv(readFileSync(join(cwd, 'compose.tokens.env'), 'utf8'));
 const news = Number(/"value":(-?\d+)/.exec(file)[1]);
 
-/** Runs the command in the file's first lines that contains a text, after the one that sets the tokens. Returns its output. */
-function follow(text) {
+/** Returns the command in the file's first lines that contains a text. */
+function findCommand(text) {
   const commands = [...file.matchAll(/^# {3}(.+?)(?: {2}.*)?$/gm)].map((match) => match[1]);
-  const command = commands.find((line) => line.includes(text));
-  const setTokens = commands.find((line) => line.includes('tokens.env'));
-  const script = `${setTokens}; ${command.replace('docker compose', process.argv.slice(2).join(' '))}`;
+  return commands.find((line) => line.includes(text));
+}
+
+/** Runs that command with further words, after the one that sets the tokens. Returns its output. */
+function follow(text, more = '') {
+  const command = findCommand(text).replace('docker compose', process.argv.slice(2).join(' '));
   const options = { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: DEADLINE };
-  return execFileSync('sh', ['-c', script], options);
+  return execFileSync('sh', ['-c', `${findCommand('tokens.env')}; ${command} ${more}`], options);
+}
+
+async function callEntries(method, body) {
+  const response = await fetch(`http://127.0.0.1:50051/gossip.v1.EntryService/${method}`, {
+    method: 'POST',
+    headers: {
+      'content-type': 'application/json',
+      'gossip-token': tokens.GOSSIP_TOKEN,
+      connection: 'close',
+    },
+    body: JSON.stringify(body),
+  });
+  return response.json();
 }
 
 async function waitForFirstNode(isReady) {
@@ -72,8 +88,16 @@ try {
     assert.match(follow(' inspect '), new RegExp(`^Node b .*\nperiod 200ms; .*\nvalue ${news} `));
     return complaints;
   });
+  await check('an entry survives docker compose down and up', async () => {
+    const entry = { key: 'dark-mode', value: 'on' };
+    assert.deepEqual(await callEntries('Put', entry), {});
+    follow(' down');
+    follow(' up ');
+    assert.deepEqual(await callEntries('Get', { key: entry.key }), entry);
+    return [];
+  });
 } finally {
   await browser.close();
-  follow(' down');
+  follow(' down', '--volumes');
 }
 process.exitCode = exitCode();

@@ -441,6 +441,16 @@ test('with --period, Compose and JSON have nothing of a runner or of results', (
     }
   }));
 
+test("with --period, the nodes of a Compose file save in a volume at the image's working directory", async () => {
+  const { services, volumes } = parse(await succeed('configure', GRAPH, '--period', '1s'));
+  const image = readFileSync(join(STORED, '../../../Dockerfile'), 'utf8');
+  const folder = image.match(/(?<=^WORKDIR ).*/gm).at(-1);
+  assert.match(image, `\nVOLUME ${folder}\n`);
+  assert.equal(volumes, { entries: {} });
+  for (const index of LABELS.keys())
+    assert.equal(services[`node-${index}`].volumes, [`entries:${folder}`]);
+});
+
 test('with --period, refuses what needs a runner', async () => {
   for (const [flags, message] of [
     ['--period 1ms', 'a duration from 10ms to 1h'],

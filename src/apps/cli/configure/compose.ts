@@ -96,18 +96,29 @@ export async function formatComposeWithPeriod(
   const { forNode, forWeb } = passTokens(name);
   const services = Object.entries(nodes).map(([host, node]) => [
     host,
-    { ...node, ...forNode, environment: { ...node.environment, ...forNode.environment } },
+    {
+      ...node,
+      ...forNode,
+      environment: { ...node.environment, ...forNode.environment },
+      // A node's file has its name, so in a shared volume it finds it even if a change of the graph moves it to another service.
+      volumes: [`entries:${HOME}`],
+    },
   ]);
   const web = createWeb([...flags, '--insecure'], forWeb);
-  const file = { name: projectName, services: { web, ...Object.fromEntries(services) }, configs };
+  const file = {
+    name: projectName,
+    services: { web, ...Object.fromEntries(services) },
+    volumes: { entries: {} },
+    configs,
+  };
   return `# A node service for each node of a graph, with a period of ${period}, and the web UI. Written by gossip configure.
 #
 ${HOW_TO_BUILD}
 #   ${visibleLine(formatSetTokens(name))}
 #   docker compose up --detach --wait             starts the nodes; watch them at ${url}/#/hosts
 #   docker compose kill node-1                    crashes a node, and the others go on
-#   docker compose start node-1                   brings it back with its start value
-#   docker compose down                           removes the containers
+#   docker compose start node-1                   brings it back
+#   docker compose down                           removes the containers; with --volumes, also the entries
 # To give node-0 news, which is a value below the minimum of all nodes, and to look at another node:
 #   ${formatOffer(nodeAddress, variables)}
 #   docker compose run --rm --env GOSSIP_TOKEN web inspect node-1:${HOST_PORT} --insecure
