@@ -2,10 +2,12 @@
 // client writes, and checks that no acknowledged write is lost. On the cluster that KUBECONFIG names, which needs
 // Gossip's image but no operator.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gossip } from '../../src/apps/cli/command.fixture.ts';
+import { gossip, gossipWith } from '../../src/apps/cli/command.fixture.ts';
+import { daysAgo } from '../../src/apps/cli/configure/days-ago.fixture.ts';
 import { PATIENCE, until } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode, skip } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
@@ -13,10 +15,11 @@ import {
   createNamespace,
   deleteNamespace,
   inNamespace,
+  NAMESPACE,
   runClient,
-  runInShell,
   startClient,
   startWriter,
+  withForwardedPort,
 } from './standalone/namespace.ts';
 
 /** Longer than a node waits for neighbors that it cannot reach, before it is ready without them. */
@@ -34,15 +37,19 @@ process.exitCode = exitCode();
 
 async function checkJoining(): Promise<void> {
   const name = 'gossip';
-  await step('five pods join, and a put through one is read through all', async () => {
-    const createSecret = await configure('--nodes', '5');
-    runInShell(createSecret);
-    assert.throws(() => runInShell(createSecret), /already exists/);
-    startClient(name);
-    await settle(name, 5);
-    await spread(name, 'first');
-  });
+  await step(
+    'five pods join from nothing with TLS, and a put through one is read through all',
+    async () => {
+      const createSecret = await daysAgo(800, () => configure('--nodes', '5'));
+      runInShell(createSecret);
+      assert.throws(() => runInShell(createSecret), /already exists/);
+      startClient(name);
+      await settle(name, 5);
+      await spread(name, 'first');
+    },
+  );
   const stopWriter = startWriter(name);
+  await step('a renewal replaces no pod, and changes no client', () => renew(name));
   await step('a deleted pod returns', async () => {
     inNamespace('delete', 'pod', `${name}-2`);
     await settle(name, 5);
@@ -66,6 +73,29 @@ async function checkJoining(): Promise<void> {
     await settle(name, 4);
   });
   await checkWrites(name, stopWriter);
+}
+
+/** The first certificate is in its last month. */
+async function renew(name: string): Promise<void> {
+  const before = listPods(name);
+  const ca = join(folder, 'ca-of-client.pem');
+  writeFileSync(ca, readFileSync(join(folder, 'cluster.tls', 'ca.pem')));
+  assert.match(inNamespace('logs', `${name}-0`), /tls\.crt expires at/);
+  await configure('--nodes', '5');
+  const renewed = readFileSync(join(folder, 'cluster.tls', 'node.pem'), 'utf8').trim();
+  const token = inNamespace('get', `secret/${name}-tokens`, '-o', 'jsonpath={.data.GOSSIP_TOKEN}');
+  await withForwardedPort(name, async (port) => {
+    const scrape = ['-fsS', '--cacert', ca, '-w', '%{certs}', `https://localhost:${port}/metrics`];
+    await until('a pod serves the renewed certificate', PATIENCE, () =>
+      execFileSync('curl', scrape, { encoding: 'utf8' }).includes(renewed),
+    );
+    const inspect = ['inspect', `127.0.0.1:${port}`, '--tls-ca', ca];
+    const { code, stderr } = await gossipWith({ GOSSIP_TOKEN: atob(token) }, ...inspect);
+    assert.equal(code, 0, stderr);
+  });
+  for (const suffix of ['', '.svc', '.svc.cluster.local'])
+    runClient(name, 'list', `${name}.${NAMESPACE}${suffix}`);
+  assert.deepEqual(listPods(name), before);
 }
 
 async function rollWrongToken(name: string): Promise<void> {
@@ -135,14 +165,19 @@ async function step(what: string, action: () => Promise<void>): Promise<void> {
   await check(what, () => action().then(() => []));
 }
 
-/** Writes a file and applies it. Returns the printed command that creates the Secret. */
+/** Writes a file, and applies it with its certificate. Returns the printed command that creates the tokens. */
 async function configure(...args: string[]): Promise<string> {
   const file = join(folder, 'cluster.yaml');
   const flags = ['--period', '1s', '--format', 'kubernetes', '--output', file, '--force'];
-  const { code, stderr } = await gossip('configure', ...args, ...flags);
+  const { code, stderr } = await gossip('configure', ...args, ...flags, '--namespace', NAMESPACE);
   assert.equal(code, 0, stderr);
+  runInShell(/renew it: (.*)/.exec(stderr)[1]);
   inNamespace('apply', '-f', file);
   return /printf .*/.exec(stderr)[0];
+}
+
+function runInShell(command: string): void {
+  execSync(command, { stdio: 'pipe' });
 }
 
 /** Keeps deleted pods from returning, and so from helping, until an action has ended. */
@@ -160,7 +195,7 @@ function listPods(name: string) {
   const { items } = JSON.parse(inNamespace('get', 'pods', '-l', selectPods(name), '-o', 'json'));
   return items.map(({ metadata, status }) => ({
     uid: metadata.uid,
-    address: status.podIP,
+    host: `${metadata.name}.${name}-peers.${NAMESPACE}.svc`,
     revision: metadata.labels['controller-revision-hash'],
     restarts: status.containerStatuses?.[0].restartCount,
     isRunning: status.phase === 'Running',
@@ -187,14 +222,14 @@ async function settle(name: string, replicas: number): Promise<void> {
 
 /** Puts a key through the first pod, and waits until all pods have it. */
 async function spread(name: string, key: string): Promise<void> {
-  runClient(name, 'put', listPods(name)[0].address, key);
+  runClient(name, 'put', listPods(name)[0].host, key);
   await waitForKeys(name, [key]);
 }
 
 async function waitForKeys(name: string, keys: readonly string[]): Promise<void> {
-  for (const { address } of listPods(name)) {
-    await until(`${address} has ${keys.length} keys`, PATIENCE, () =>
-      new Set(runClient(name, 'list', address)).isSupersetOf(new Set(keys)),
+  for (const { host } of listPods(name)) {
+    await until(`${host} has ${keys.length} keys`, PATIENCE, () =>
+      new Set(runClient(name, 'list', host)).isSupersetOf(new Set(keys)),
     );
   }
 }

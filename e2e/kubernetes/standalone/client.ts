@@ -2,19 +2,22 @@
 //   put HOST KEY   puts one entry
 //   list HOST      prints all keys
 //   write HOST     puts entries until its input ends, and prints the acknowledged keys and the number of failed puts
-import { Agent, type IncomingMessage, request } from 'node:http';
+import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { Agent, request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const [command, host, key] = process.argv.slice(2);
+const ca = readFileSync('/tls/ca.crt');
 const commands = { put: () => put(key), list, write };
 console.log(JSON.stringify(await commands[command]()));
 
 /** By default, each call has a new connection. */
 async function call(method: string, body: object, agent: Agent | false = false) {
   const headers = { 'content-type': 'application/json', 'gossip-token': process.env.GOSSIP_TOKEN };
-  const options = { method: 'POST', headers, agent, signal: AbortSignal.timeout(10_000) };
-  const sent = request(`http://${host}:50051/gossip.v1.EntryService/${method}`, options);
+  const options = { method: 'POST', headers, agent, ca, signal: AbortSignal.timeout(10_000) };
+  const sent = request(`https://${host}:50051/gossip.v1.EntryService/${method}`, options);
   const response = await new Promise<IncomingMessage>((resolve, reject) =>
     sent.on('response', resolve).on('error', reject).end(JSON.stringify(body)),
   );

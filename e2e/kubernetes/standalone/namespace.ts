@@ -1,5 +1,6 @@
 /** A namespace that enforces the restricted Pod Security Standard, with volumes for nodes and a pod for their client. */
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -8,7 +9,7 @@ import { RESTRICTED } from '../../../src/kubernetes/operator/objects/pod.ts';
 import { kubectl, PATIENCE } from '../../../testing/kubernetes/kubectl.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 
-const NAMESPACE = 'gossip-standalone';
+export const NAMESPACE = 'gossip-standalone';
 const CLIENT = fileURLToPath(new URL('client.ts', import.meta.url));
 
 /** Runs kubectl in the namespace, and returns its output. */
@@ -16,10 +17,21 @@ export function inNamespace(...args: string[]): string {
   return kubectl(['-n', NAMESPACE, ...args]);
 }
 
-/** Runs a command of a shell, in which kubectl uses the namespace. */
-export function runInShell(command: string): void {
-  const script = `kubectl() { command kubectl -n ${NAMESPACE} "$@"; }; ${command}`;
-  execFileSync('sh', ['-c', script], { stdio: 'pipe' });
+/** Runs an action with the port on 127.0.0.1 that `kubectl port-forward` opens to a cluster's Service. */
+export async function withForwardedPort(
+  cluster: string,
+  action: (port: string) => Promise<void>,
+): Promise<void> {
+  const args = ['-n', NAMESPACE, 'port-forward', `service/${cluster}`, ':50051'];
+  const child = spawn('kubectl', args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  try {
+    const [line] = await once(child.stdout, 'data', {
+      signal: AbortSignal.timeout(PATIENCE * 1000),
+    });
+    await action(/:(\d+) ->/.exec(`${line}`)[1]);
+  } finally {
+    child.kill();
+  }
 }
 
 /** Creates the namespace, and this many volumes unless the cluster creates them on demand. */
@@ -65,7 +77,10 @@ export function startClient(cluster: string): void {
     command: ['node', '-e', 'process.on("SIGTERM", process.exit); setInterval(() => {}, 1e6)'],
     envFrom: [{ secretRef: { name: `${cluster}-tokens` } }],
     securityContext: RESTRICTED.container,
-    volumeMounts: [{ name: 'client', mountPath: '/client' }],
+    volumeMounts: [
+      { name: 'client', mountPath: '/client' },
+      { name: 'tls', mountPath: '/tls' },
+    ],
   };
   const pod = {
     apiVersion: 'v1',
@@ -74,7 +89,13 @@ export function startClient(cluster: string): void {
     spec: {
       securityContext: RESTRICTED.pod,
       containers: [container],
-      volumes: [{ name: 'client', configMap: { name: 'client' } }],
+      volumes: [
+        { name: 'client', configMap: { name: 'client' } },
+        {
+          name: 'tls',
+          secret: { secretName: `${cluster}-tls`, items: [{ key: 'ca.crt', path: 'ca.crt' }] },
+        },
+      ],
     },
   };
   kubectl(['-n', NAMESPACE, 'create', '-f', '-'], JSON.stringify(pod));

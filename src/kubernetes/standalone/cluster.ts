@@ -9,6 +9,10 @@ export type Files = Readonly<Record<string, string>>;
 export interface StandaloneCluster {
   /** The name of the StatefulSet and of the Service for clients. All other names begin with it. */
   readonly name: string;
+  /** Default: the one in which the objects are applied. */
+  readonly namespace?: string;
+  /** Whether the pods mount a Secret with a certificate, with which `args` make them serve HTTPS. */
+  readonly tls: boolean;
   readonly image: string;
   /** The arguments of `gossip`, in which $(HOSTNAME) stands for the name of the pod. */
   readonly args: string[];
@@ -35,6 +39,21 @@ export function namePeerService(name: string): string {
 /** Returns the name of the Secret with the tokens, which the user creates. */
 export function nameSecret(name: string): string {
   return `${name}-tokens`;
+}
+
+/** Returns the name of the Secret with the certificate, which the user creates. */
+export function nameTlsSecret(name: string): string {
+  return `${name}-tls`;
+}
+
+/** The keys of that Secret, as cert-manager writes them too. */
+export const TLS_FILES = { cert: 'tls.crt', key: 'tls.key', ca: 'ca.crt' };
+
+/** Returns the DNS names of the Service for clients, and of the pods, whose number may change. */
+export function listServiceNames(name: string, namespace = 'default'): string[] {
+  const domains = [namespace, `${namespace}.svc`, `${namespace}.svc.cluster.local`];
+  const pods = `*.${namePeerService(name)}`;
+  return [name, ...domains.flatMap((domain) => [`${name}.${domain}`, `${pods}.${domain}`])];
 }
 
 /** Returns the name of a ConfigMap. It has no hash, because kubectl would leave each earlier one behind. */

@@ -5,14 +5,14 @@ import { DNS_PORTS } from '../operator/objects/network.ts';
 import { createLabels, nameConfigMap, namePeerService, type StandaloneCluster } from './cluster.ts';
 import { buildStatefulSetSpec } from './stateful-set.ts';
 
-/** Returns the objects of a cluster, apart from its Secret. They name no namespace. */
+/** Returns the objects of a cluster, apart from its Secrets. */
 export function buildClusterObjects(cluster: StandaloneCluster): object[] {
-  const { name, files } = cluster;
+  const { name, namespace, files } = cluster;
   const labels = createLabels(name);
   const build = (apiVersion: string, kind: string, fields: object, objectName = name): object => ({
     apiVersion,
     kind,
-    metadata: { name: objectName, labels },
+    metadata: { name: objectName, namespace, labels },
     ...fields,
   });
   const clients: Service['spec'] = { selector: labels, ports: [{ name: 'grpc', port: HOST_PORT }] };

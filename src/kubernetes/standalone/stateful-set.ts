@@ -10,6 +10,7 @@ import {
   nameConfigMap,
   namePeerService,
   nameSecret,
+  nameTlsSecret,
   type StandaloneCluster,
 } from './cluster.ts';
 
@@ -20,14 +21,14 @@ const MEMORY = { request: '128Mi', limit: '1Gi' };
 /** How long a pod that is deleted goes on serving, so that the Service drops it before it refuses writes. */
 const DRAIN_SECONDS = 5;
 
-/** Returns the folder in which pods find the files of a ConfigMap. */
+/** Returns the folder in which pods find the files of a ConfigMap or a Secret. */
 export function locateFiles(kind: string): string {
   return `/etc/gossip-${kind}`;
 }
 
 /** Returns the spec of a cluster's StatefulSet. Its pods meet the restricted Pod Security Standard. */
 export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1StatefulSetSpec> {
-  const { name, replicas, files } = cluster;
+  const { name, replicas, files, tls } = cluster;
   const labels = createLabels(name);
   const hash = createHash('sha256').update(JSON.stringify(files)).digest('hex');
   return {
@@ -45,10 +46,13 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
         // A new volume belongs to root, unless the pod names a group.
         securityContext: { ...RESTRICTED.pod, fsGroup: IMAGE_GROUP },
         containers: [buildContainer(cluster)],
-        volumes: Object.keys(files).map((kind) => ({
-          name: kind,
-          configMap: { name: nameConfigMap(name, kind) },
-        })),
+        volumes: [
+          ...Object.keys(files).map((kind) => ({
+            name: kind,
+            configMap: { name: nameConfigMap(name, kind) },
+          })),
+          ...(tls ? [{ name: 'tls', secret: { secretName: nameTlsSecret(name) } }] : []),
+        ],
       },
     },
     volumeClaimTemplates: [
@@ -61,7 +65,10 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
 }
 
 function buildContainer(cluster: StandaloneCluster): Json<V1Container> {
-  const { image, args, files } = cluster;
+  const { image, args, files, tls } = cluster;
+  const mounted = [...Object.keys(files), ...(tls ? ['tls'] : [])];
+  // The kubelet does not verify the certificate.
+  const scheme = tls ? 'HTTPS' : 'HTTP';
   return {
     name: 'node',
     image,
@@ -71,8 +78,8 @@ function buildContainer(cluster: StandaloneCluster): Json<V1Container> {
       { name: 'grpc', containerPort: HOST_PORT },
       { name: 'peers', containerPort: PEER_PORT },
     ],
-    readinessProbe: buildProbe('/readyz', 2, 3),
-    livenessProbe: buildProbe('/healthz', 10, 6),
+    readinessProbe: buildProbe(scheme, '/readyz', 2, 3),
+    livenessProbe: buildProbe(scheme, '/healthz', 10, 6),
     lifecycle: { preStop: { sleep: { seconds: DRAIN_SECONDS } } },
     resources: {
       requests: { cpu: '50m', memory: MEMORY.request },
@@ -82,7 +89,7 @@ function buildContainer(cluster: StandaloneCluster): Json<V1Container> {
     terminationMessagePolicy: 'FallbackToLogsOnError',
     volumeMounts: [
       { name: 'state', mountPath: STATE_FOLDER },
-      ...Object.keys(files).map((kind) => ({ name: kind, mountPath: locateFiles(kind) })),
+      ...mounted.map((kind) => ({ name: kind, mountPath: locateFiles(kind) })),
     ],
   };
 }
@@ -103,6 +110,16 @@ function buildEnvironment({ name, variables }: StandaloneCluster): Json<V1EnvVar
   ];
 }
 
-function buildProbe(path: string, periodSeconds: number, failureThreshold: number): Json<V1Probe> {
-  return { httpGet: { path, port: 'grpc' }, periodSeconds, failureThreshold, timeoutSeconds: 5 };
+function buildProbe(
+  scheme: string,
+  path: string,
+  periodSeconds: number,
+  failureThreshold: number,
+): Json<V1Probe> {
+  return {
+    httpGet: { scheme, path, port: 'grpc' },
+    periodSeconds,
+    failureThreshold,
+    timeoutSeconds: 5,
+  };
 }

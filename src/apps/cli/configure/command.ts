@@ -18,12 +18,14 @@ import { deploymentFlags, parseKeepFlag } from '../flags/on-kubernetes-flags.ts'
 import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { type RunFlags, simulationOptions } from '../flags/run-flags.ts';
 import { createSettingOption, listAttributeNames, settingOptions } from '../flags/setting-flags.ts';
+import { parseCertificateNames } from '../flags/tls-flags.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeTexts } from '../output/write-texts.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { TOPICS } from '../program/help/topics.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
+import type { CertificateFlags } from './certificates.ts';
 import {
   formatCompose,
   formatComposeWithPeriod,
@@ -33,6 +35,7 @@ import {
   warnOfSize,
 } from './compose.ts';
 import { writeFolder, writeFolderWithPeriod } from './folder.ts';
+import { writeJson, writeJsonWithPeriod } from './json.ts';
 import { measureGraph } from './measure.ts';
 import {
   describeNodes,
@@ -43,7 +46,7 @@ import {
   NAME,
   PEER_PORT_OFFSET,
 } from './nodes.ts';
-import { checkForOwnClocks, needsTokens, rejectRunnerFlags } from './own-clocks.ts';
+import { checkForOwnClocks, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
 import { validateMemberCount, writeStatefulSet } from './stateful-set.ts';
 import { locateTokens, writeWithTokens } from './tokens.ts';
@@ -51,7 +54,7 @@ import { locateTokens, writeWithTokens } from './tokens.ts';
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
 type Format = (typeof FORMATS)[number];
 
-interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'> {
+interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'>, CertificateFlags {
   readonly format: Format;
   readonly period?: string;
   readonly output?: string;
@@ -61,7 +64,7 @@ interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'> {
   readonly image?: string;
   readonly keep?: string;
   readonly nodesPerHost?: number;
-  readonly tls?: boolean;
+  readonly namespace?: string;
 }
 
 /** The flags that only some formats use. The others refuse them. */
@@ -73,7 +76,7 @@ const FORMATS_OF_FLAGS: Readonly<Partial<Record<keyof ConfigureFlags, readonly F
   image: ['kubernetes'],
   keep: ['kubernetes'],
   nodesPerHost: ['kubernetes'],
-  tls: ['kubernetes'],
+  namespace: ['kubernetes'],
 };
 
 /**
@@ -108,7 +111,7 @@ export function configureCommand(done: (code: number) => void): Command {
       'gossip configure graph.txt --format kubernetes --keep 10min',
       'gossip configure graph.txt --seed 1 --format env --output nodes',
       'gossip configure graph.txt --period 1s --output compose.yaml',
-      'gossip configure --nodes 5 --period 1s --format kubernetes',
+      'gossip configure --nodes 5 --period 1s --format kubernetes --output gossip.yaml',
     )
     .shortHelp({
       flags: {
@@ -161,7 +164,7 @@ function formatOptions(command: Command): Command {
     .option(...FORCE_FLAG)
     .option(
       '--project-name <name>',
-      "with --format compose, the project, after which Compose names the containers and the volume of results (default: the file's folder)",
+      "with --format compose, the project, after which Compose names the containers and the volume (default: the file's folder)",
       parseProjectName,
     )
     .option(
@@ -184,6 +187,11 @@ function formatOptions(command: Command): Command {
       parseImage,
     )
     .option(
+      '--namespace <name>',
+      'with --format kubernetes and --period, the namespace of the objects, which their certificate names too (default: that of kubectl, and the certificate names "default")',
+      parseNamespace,
+    )
+    .option(
       '--keep <duration>',
       'with --format kubernetes, leave the pods up for this long after the last run, such as 10min',
       parseKeepFlag,
@@ -193,7 +201,16 @@ function formatOptions(command: Command): Command {
       'with --format kubernetes, the number of nodes per pod (default: 1)',
       integerFlag(1, 2 ** 32),
     )
-    .option('--tls', 'with --format kubernetes, use TLS even if the Simulation sets tls: false');
+    .option('--tls', 'with --format kubernetes, use TLS even if the Simulation sets tls: false')
+    .option(
+      '--no-tls',
+      'make no certificates, for a service mesh that encrypts the traffic itself (default: nodes on Kubernetes, and those with --period and --host-names, serve TLS)',
+    )
+    .option(
+      '--server-name <name,…>',
+      "with --period, further names for all certificates, such as a load balancer's DNS name or IP address",
+      parseCertificateNames,
+    );
 }
 
 async function configure(paths: readonly string[], flags: ConfigureFlags): Promise<void> {
@@ -210,7 +227,10 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   if (format === 'kubernetes') {
     if (period) return writeStatefulSet(planned, period, flags);
     const fields = deploymentFlags({ ...flags, deployment: 'node-services' });
-    const options = { ...codeFolders(flags), deployment: { ...fields, ...(tls && { tls }) } };
+    const options = {
+      ...codeFolders(flags),
+      deployment: { ...fields, ...(tls !== undefined && { tls }) },
+    };
     return writeTexts(output, [formatClusterResources(planned, options)]);
   }
   if (format === 'compose') {
@@ -225,19 +245,14 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
     return warnOfSharedProject(output, flags.projectName);
   }
   const nodes = await describeNodes(planned, flags);
+  const certificates = flags.hostNames !== undefined && tls !== false ? flags : undefined;
   if (format === 'env') {
     const folder = output ?? DEFAULT_FOLDER;
-    if (period) return writeFolderWithPeriod(folder, nodes, period);
+    if (period) return writeFolderWithPeriod(folder, nodes, period, certificates);
     return writeFolder(folder, nodes, formatResources(planned), results);
   }
-  const { name, id, seed } = plan;
-  const listed = nodes.map(({ label, address, variables }) => ({ label, address, variables }));
-  const data = period
-    ? { ...(nodes[0].variables.SEED && { seed }), nodes: listed }
-    : { simulation: name, id, seed, nodes: listed, resources: formatResources(planned) };
-  const text = `${JSON.stringify(data, null, 2)}\n`;
-  if (needsTokens(nodes[0].variables)) return writeWithTokens(output, text);
-  return writeTexts(output, [text]);
+  if (period) return writeJsonWithPeriod(output, nodes, plan.seed, certificates);
+  return writeJson(output, nodes, planned);
 }
 
 function validateFlags(flags: ConfigureFlags): void {
@@ -249,6 +264,11 @@ function validateFlags(flags: ConfigureFlags): void {
       `${toFlag(flag)} does not apply to --format ${format}: remove the flag, or use --format ${formats.join(' or ')}`,
     );
   }
+  validateTlsFlags(flags);
+  if (flags.namespace !== undefined && !period)
+    throw inputError(
+      '--namespace does not apply to a Simulation: give it to kubectl apply instead, or add --period',
+    );
   if (image !== undefined && !period)
     throw inputError(
       "--image does not apply to a Simulation, whose pods have the operator's image: remove the flag, or add --period",
@@ -258,6 +278,25 @@ function validateFlags(flags: ConfigureFlags): void {
   // A folder in a container would be lost with it.
   if (results !== undefined && (format === 'compose' || !isFolder(results)))
     parseS3Address(results);
+}
+
+function validateTlsFlags({ format, period, hostNames, tls, serverName }: ConfigureFlags): void {
+  const isCluster = period !== undefined && (format === 'kubernetes' || hostNames !== undefined);
+  if (serverName !== undefined && (!isCluster || tls === false))
+    throw inputError(
+      '--server-name applies only to the certificates of --period with --host-names or --format kubernetes, and without --no-tls: remove the flag',
+    );
+  if (tls !== undefined && !isCluster && format !== 'kubernetes')
+    throw inputError(
+      `${tls ? '--tls' : '--no-tls'} applies only to --format kubernetes, and to --period with --host-names: remove the flag`,
+    );
+}
+
+function parseNamespace(name: string): string {
+  if (/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name)) return name;
+  throw new InvalidArgumentError(
+    'It must have at most 63 lowercase letters and digits, with "-" only between them.',
+  );
 }
 
 function parseProjectName(name: string): string {

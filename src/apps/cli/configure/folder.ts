@@ -4,7 +4,14 @@ import { join } from 'node:path';
 import { formatCount, shellPath, shellWord } from '../../../base/text/index.ts';
 import { type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
-import { type DescribedNode, formatNodeFile } from './nodes.ts';
+import {
+  type CertificateFlags,
+  createCertificateFiles,
+  describeAuthority,
+  locateAuthority,
+  locateCertificate,
+} from './certificates.ts';
+import { type DescribedNode, formatNodeFile, listServers, nameFiles } from './nodes.ts';
 import { formatOffer, needsTokens } from './own-clocks.ts';
 import { createTokenFiles, formatSetTokens } from './tokens.ts';
 
@@ -43,31 +50,47 @@ Start each node, and then the runner:
   gossip runner ${shellPath(simulation)} ${flags.join(' ')}`);
 }
 
-/** Writes a file for each node that takes its own turns, and prints how to use them. */
+/**
+ * Writes a file for each node that takes its own turns, and prints how to use them.
+ *
+ * @param tls the flags of their certificates, if they get any
+ */
 export async function writeFolderWithPeriod(
   folder: string,
   nodes: readonly DescribedNode[],
   period: string,
+  tls?: CertificateFlags,
 ): Promise<void> {
+  const [first] = nodes;
   const addresses = nodes.map(({ address }) => address);
   const variables = nodes.map((node) => node.variables);
-  const tokens = needsTokens(variables[0]) ? join(folder, 'tokens.env') : undefined;
-  await writeFiles(folder, nodes, tokens ? createTokenFiles(tokens) : []);
+  const tokens = needsTokens(first.variables) ? join(folder, 'tokens.env') : undefined;
+  await writeFiles(folder, nodes, [
+    ...(tokens ? createTokenFiles(tokens) : []),
+    ...(tls ? await createCertificateFiles(folder, listServers(nodes), tls) : []),
+  ]);
+  const ca = tls && locateAuthority(folder).cert;
+  const { cert, key } = locateCertificate(folder, nameFiles(first));
+  const certificates = ca
+    ? `Each node needs only its own .env, .pem and .key files, and clients trust it with ${ca}.\n${describeAuthority(folder)}\n`
+    : '';
   const setTokens = tokens
     ? `Set the tokens in each shell that you use below:\n  ${formatSetTokens(tokens)}\n`
     : '';
+  const nodeFlags = tls ? ` --tls-cert ${shellPath(cert)} --tls-key ${shellPath(key)}` : '';
   const insecure = tokens ? ' --insecure' : '';
+  const clientFlags = ca ? ` --tls-ca ${shellPath(ca)}` : insecure;
   // The web UI sends GOSSIP_HOSTS_TOKEN to the nodes, and would ask its visitors for GOSSIP_TOKEN.
   const serve = tokens ? 'GOSSIP_TOKEN= gossip serve' : 'gossip serve';
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node.
 ${describePorts(nodes)}
-${setTokens}Start each node${tokens ? ', with a file in which it keeps its entries' : ''}:
-  ${tokens ? `STATE_FILE=node-${nodes[0].id}.state ` : ''}gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
+${certificates}${setTokens}Start each node${tokens ? ', with a file in which it keeps its entries' : ''}:
+  ${tokens ? `STATE_FILE=${nameFiles(first)}.state ` : ''}gossip node --variables ${shellPath(locateVariables(folder, first))}${nodeFlags}
 Give one of them news, which is a value below their minimum:
-  ${formatOffer(addresses[0], variables)}
+  ${formatOffer(first.address, variables, ca)}
 Look at another one, or at all of them under Nodes in the web UI:
-  gossip inspect ${shellWord(addresses.at(-1)!)}${insecure}
-  ${serve} --hosts ${shellWord(addresses.join())}${insecure}`);
+  gossip inspect ${shellWord(addresses.at(-1)!)}${clientFlags}
+  ${serve} --hosts ${shellWord(addresses.join())}${clientFlags}`);
 }
 
 /** Names the ports that must be free, and that a firewall must let through. */
@@ -79,20 +102,21 @@ function describePorts(nodes: readonly DescribedNode[]): string {
   return `They listen for clients on ${clients}, and for each other on the peer ${peers}.`;
 }
 
-function locateVariables(folder: string, { id }: DescribedNode): string {
-  // The prefix keeps a label such as "tokens", or "con" on Windows, from naming another file.
-  return join(folder, `node-${id}.env`);
+function locateVariables(folder: string, node: DescribedNode): string {
+  return join(folder, `${nameFiles(node)}.env`);
 }
 
-/** Returns the paths of the nodes' files that are in a folder already. A user's own files and copies are not among them. */
-async function findNodeFiles(folder: string): Promise<string[]> {
+/** Returns the paths of the files of nodes that a folder has, apart from these. A user's own files and copies are not among them. */
+async function findOtherFiles(folder: string, nodes: readonly DescribedNode[]): Promise<string[]> {
+  const ids = new Set(nodes.map(({ id }) => id));
   const paths: string[] = [];
   for (const name of await readdir(folder).catch(() => [])) {
     const [, id] = /^node-(.+)\.env$/.exec(name) ?? [];
-    if (id === undefined) continue;
+    if (id === undefined || ids.has(id)) continue;
     const path = join(folder, name);
     const text = await readFile(path, 'utf8').catch(() => '');
-    if (text.startsWith(/^\d+$/.test(id) ? '# "' : `# "${id}"`)) paths.push(path);
+    if (!text.startsWith(/^\d+$/.test(id) ? '# "' : `# "${id}"`)) continue;
+    paths.push(path, ...Object.values(locateCertificate(folder, nameFiles({ id }))));
   }
   return paths;
 }
@@ -107,11 +131,8 @@ async function writeFiles(
     text: formatNodeFile(node.label, node.variables),
   }));
   const written = [...files.map(({ path, text }) => ({ path, content: text })), ...others];
-  const paths = new Set(written.map(({ path }) => path));
   // The files of an earlier graph would start nodes that do not belong to this one.
-  const obsolete = (await findNodeFiles(folder))
-    .filter((path) => !paths.has(path))
-    .map((path) => ({ path, content: null }));
+  const obsolete = (await findOtherFiles(folder, nodes)).map((path) => ({ path, content: null }));
   // They go first: where names ignore case, one of them may be the file of a label whose case has changed.
   await writeOutputs(
     [...obsolete, ...written].map((file) => ({ ...file, flag: '--output' })),

@@ -33,6 +33,8 @@ export interface DescribedNode {
   /** What stands for it in the names of its host and its file: its index, or its label. */
   readonly id: string;
   readonly label: string;
+  readonly host: string;
+  /** Its host with the port for clients. */
   readonly address: string;
   readonly variables: Variables;
 }
@@ -70,6 +72,7 @@ export async function describeNodes(
   return ids.map((id, node) => ({
     id,
     label: labels[node],
+    host: addresses[node].host,
     address: formatAddress(addresses[node]),
     variables: period ? withPeriod(variables[node], period) : variables[node],
   }));
@@ -78,6 +81,17 @@ export async function describeNodes(
 /** Returns the labels of all nodes, in the order of the graph. */
 export function listLabels(graph: Graph): string[] {
   return Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
+}
+
+/** Returns the name of a node's files, without their extensions. */
+export function nameFiles({ id }: Pick<DescribedNode, 'id'>): string {
+  // The prefix keeps a label such as "tokens", "ca", or "con" on Windows, from naming another file.
+  return `node-${id}`;
+}
+
+/** Returns the host names of each node, by the name of its files. */
+export function listServers(nodes: readonly DescribedNode[]): Record<string, string[]> {
+  return Object.fromEntries(nodes.map((node) => [nameFiles(node), [node.host]]));
 }
 
 /** Returns the text of a node's file, whose first line has its label. */

@@ -1,6 +1,6 @@
 /** What `gossip configure --period` refuses, warns about and writes for nodes that take their own turns. */
 import { inputError } from '../../../base/errors/index.ts';
-import { formatCount } from '../../../base/text/index.ts';
+import { formatCount, shellPath } from '../../../base/text/index.ts';
 import { warnOfTimetable } from '../../../node/clock/period.ts';
 import type { Variables } from '../../../node/variables.ts';
 import { isLoopback } from '../../../server/address.ts';
@@ -16,7 +16,7 @@ const RUNNER_SETTINGS = ['repetitions', 'redraw', 'maxRounds', 'tolerance', 'vis
 /** Throws GossipError `input` for flags that need a runner. */
 export function rejectRunnerFlags(flags: { readonly format: string }): void {
   // On Kubernetes, --name names the objects.
-  const others = flags.format === 'kubernetes' ? ['keep', 'nodesPerHost', 'tls'] : ['name'];
+  const others = flags.format === 'kubernetes' ? ['keep', 'nodesPerHost'] : ['name'];
   const given = [...RUNNER_SETTINGS, 'results', ...others].find((name) =>
     Object.hasOwn(flags, name),
   );
@@ -58,12 +58,17 @@ export function needsTokens({ REQUIRE_TOKEN }: Variables): boolean {
   return REQUIRE_TOKEN !== undefined;
 }
 
-/** Returns a curl command that offers a value below the start values of all nodes, if an int32 can be. */
-export function formatOffer(address: string, nodes: readonly Variables[]): string {
+/**
+ * Returns a curl command that offers a value below the start values of all nodes, if an int32 can be.
+ *
+ * @param ca the path of the authority's certificate, if the node serves TLS
+ */
+export function formatOffer(address: string, nodes: readonly Variables[], ca?: string): string {
   // A node that draws its own value has at least 0.
   const minimum = Math.min(...nodes.map(({ NODE_VALUE }) => Number(NODE_VALUE ?? 0)));
   const body = JSON.stringify({ value: Math.max(minimum - 1, MIN_VALUE) });
-  const flags = `-H 'Content-Type: application/json' -d '${body}' -w '\\n' http://${address}/gossip.v1.NewsService/OfferValue`;
+  const server = ca ? `--cacert ${shellPath(ca)} https://${address}` : `http://${address}`;
+  const flags = `-H 'Content-Type: application/json' -d '${body}' -w '\\n' ${server}/gossip.v1.NewsService/OfferValue`;
   if (!needsTokens(nodes[0])) return `curl ${flags}`;
   // As an argument, the token would appear in the list of processes.
   return `echo "${TOKEN_HEADER}: $GOSSIP_TOKEN" | curl -H @- ${flags}`;

@@ -38,10 +38,21 @@ for (const more of [[], ['--algorithm', 'untold'], ['--seed', '7']]) {
       const reordered = await write(folder, 'oak yew\nfir oak\nash yew\nfir elm\nelm ash\n', flags);
       assert.equal(reordered, ring);
       const added = await write(folder, `box fir\n${RING}`, flags);
-      assert.equal(listChanged(ring, added), ['node-box.env', 'node-fir.env']);
+      assert.equal(listChanged(ring, added), [
+        'node-box.env',
+        'node-box.key',
+        'node-box.pem',
+        'node-fir.env',
+      ]);
       await write(folder, RING, flags);
       const removed = await write(folder, 'ash elm\noak yew\nyew ash\n', flags);
-      assert.equal(listChanged(ring, removed), ['node-elm.env', 'node-fir.env', 'node-oak.env']);
+      assert.equal(listChanged(ring, removed), [
+        'node-elm.env',
+        'node-fir.env',
+        'node-fir.key',
+        'node-fir.pem',
+        'node-oak.env',
+      ]);
       assert.is(removed['node-fir.env'], undefined);
     }));
 }
@@ -79,7 +90,7 @@ test('measures follow the sorted neighbors, and communities are the same each ti
     assert.match(NEIGHBORS, /^ash=.*,yew=/);
     assert.is(BETWEENNESS_CENTRALITIES_NEIGHBORS, '0,0.8333');
   });
-  const args = [KARATE, ...SITES, '--algorithm', 'community_based', '--format', 'json'];
+  const args = [KARATE, ...SITES, '--algorithm', 'community_based', '--no-tls', '--format', 'json'];
   const { stdout } = await gossip('configure', ...args);
   assert.equal(Object.keys(JSON.parse(stdout)), ['nodes']);
   assert.is((await gossip('configure', ...args)).stdout, stdout);
@@ -92,10 +103,16 @@ test("the folder keeps its tokens and a user's files, whatever the labels", () =
     const after = await write(folder, 'ash elm\n');
     assert.is(after['tokens.env'], before['tokens.env']);
     assert.equal(Object.keys(after).sort(), [
+      'ca.key',
+      'ca.pem',
       'node-7.env',
       'node-ash.env',
+      'node-ash.key',
       'node-ash.old.env',
+      'node-ash.pem',
       'node-elm.env',
+      'node-elm.key',
+      'node-elm.pem',
       'node-mine.env',
       'tokens.env',
     ]);

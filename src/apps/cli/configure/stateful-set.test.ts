@@ -20,8 +20,9 @@ const FILES = {
   };`,
 };
 
+/** certificates.test.ts has the tests with TLS. */
 const configure = (...args) =>
-  gossip('configure', ...args, '--period', '1s', '--format', 'kubernetes');
+  gossip('configure', ...args, '--period', '1s', '--format', 'kubernetes', '--no-tls');
 
 /** Returns the objects by kind and name. */
 async function readObjects(...args) {
@@ -49,6 +50,13 @@ test('the pods of --nodes join through the headless Service, and only name their
   assert.throws(() => readNodeOptions(variables), /GOSSIP_TOKEN is missing/);
   const options = readNodeOptions({ ...variables, ...TOKENS, HOSTNAME: 'gossip-0' });
   assert.equal([options.join, options.algorithm], [['gossip-peers'], 'untold']);
+});
+
+test('the pods may look up names over UDP and TCP, also on OpenShift', async () => {
+  const { egress } = (await readObjects('--nodes', '3'))['NetworkPolicy/gossip'].spec;
+  const ports = egress.at(-1).ports.map(({ protocol, port }) => `${protocol} ${port}`);
+  for (const port of ['UDP 53', 'TCP 53', 'UDP 5353', 'TCP 5353'])
+    assert.ok(ports.includes(port), port);
 });
 
 test('another number of nodes changes only the replicas', async () => {
@@ -127,7 +135,7 @@ test('refuses what the pods could not do, or would ignore', async () => {
     ['--nodes 3 --order-nodes name', '--order-nodes does not apply to the pods of --nodes'],
     ['--nodes 3 --keep 1min', '--keep does not apply to nodes with --period'],
     ['--nodes 3 --nodes-per-host 2', '--nodes-per-host does not apply to nodes with --period'],
-    ['--nodes 3 --tls', '--tls does not apply to nodes with --period'],
+    ['--nodes 3 --namespace Mine', 'lowercase letters and digits'],
     ['--nodes 3 --first-port 80', '--first-port does not apply to --format kubernetes'],
     ['--nodes 3 --name 3d', 'begins with a letter'],
     [`--nodes 3 --name ${'n'.repeat(53)}`, 'at most 52'],

@@ -1,13 +1,16 @@
 /** The file of `gossip configure --period --format kubernetes`, which needs no operator. */
 import { inputError } from '../../../base/errors/index.ts';
-import { formatCount, quoted } from '../../../base/text/index.ts';
+import { formatCount, quoted, shellWord, visibleLine } from '../../../base/text/index.ts';
 import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
 import {
   type Files,
   isClusterName,
+  listServiceNames,
   MAX_NAME_LENGTH,
   namePeerService,
   nameSecret,
+  nameTlsSecret,
+  TLS_FILES,
 } from '../../../kubernetes/standalone/cluster.ts';
 import { buildClusterObjects } from '../../../kubernetes/standalone/objects.ts';
 import { locateFiles } from '../../../kubernetes/standalone/stateful-set.ts';
@@ -23,8 +26,16 @@ import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { SettingName } from '../../../simulator/model/settings.ts';
 import type { PlannedSimulation, SimulationPlan } from '../../../simulator/plan/index.ts';
 import { type CodeFlags, codeFolders } from '../flags/code-folders.ts';
-import { writeTexts } from '../output/write-texts.ts';
+import { writeWithFiles } from '../output/write-texts.ts';
 import { notice } from '../terminal/print.ts';
+import {
+  type CertificateFlags,
+  createCertificateFiles,
+  describeAuthority,
+  locateAuthority,
+  locateCertificate,
+  locateCertificates,
+} from './certificates.ts';
 import { IMAGE } from './compose.ts';
 import { formatNodeFile, listLabels, toNamedAddress } from './nodes.ts';
 import { withPeriod } from './own-clocks.ts';
@@ -32,8 +43,9 @@ import { formatForKubectl } from './resources.ts';
 import { createSiteVariables } from './sites.ts';
 import { formatCreateSecret } from './tokens.ts';
 
-interface StatefulSetFlags extends CodeFlags {
+interface StatefulSetFlags extends CodeFlags, CertificateFlags {
   readonly name?: string;
+  readonly namespace?: string;
   readonly image?: string;
   readonly output?: string;
 }
@@ -42,6 +54,11 @@ interface StatefulSetFlags extends CodeFlags {
 const DEFAULT_NAME = 'gossip';
 const STRATEGIES = locateFiles('strategies');
 const POD_FILE = `${locateFiles('variables')}/$(HOSTNAME).env`;
+/** Without --tls-ca, clients need no certificate of their own. */
+const TLS_ARGS = [
+  `--tls-cert=${locateFiles('tls')}/${TLS_FILES.cert}`,
+  `--tls-key=${locateFiles('tls')}/${TLS_FILES.key}`,
+];
 
 /** The settings that need a graph, or variables that differ between the pods. */
 const GRAPH_SETTINGS: readonly SettingName[] = [
@@ -56,7 +73,7 @@ const GRAPH_SETTINGS: readonly SettingName[] = [
 ];
 
 /**
- * Writes or prints the objects of nodes with a period, and says how to create their Secret.
+ * Writes or prints the objects of nodes with a period, and their certificate. Says how to create their Secrets.
  *
  * @throws GossipError `input` if Kubernetes cannot take them, or if nodes that join cannot follow the simulation
  */
@@ -69,14 +86,17 @@ export async function writeStatefulSet(
   const [{ source }] = plan.graphs;
   const joins = plan.spec.nodes !== undefined && plan.spec.nodeTable === undefined;
   const { name = joins ? DEFAULT_NAME : source.name, image = IMAGE, output } = flags;
+  const { namespace, tls = true } = flags;
   if (!isClusterName(name))
     throw inputError(
       `Kubernetes cannot name the objects ${quoted(name)}: give a --name of at most ${MAX_NAME_LENGTH} lowercase letters, digits and "-", which begins with a letter and does not end with "-"`,
     );
   const objects = buildClusterObjects({
     name,
+    namespace,
+    tls,
     image,
-    args: joins ? ['node'] : ['node', '--variables', POD_FILE],
+    args: ['node', ...(joins ? [] : ['--variables', POD_FILE]), ...(tls ? TLS_ARGS : [])],
     replicas: source.graph.nodeCount,
     variables: joins ? createJoinVariables(planned, name, period) : {},
     files: {
@@ -84,14 +104,35 @@ export async function writeStatefulSet(
       ...(plan.algorithm.sha256 !== null && { strategies: readStrategies(plan, flags) }),
     },
   });
-  const createSecret = formatCreateSecret(nameSecret(name));
-  const header = `# Node services with a period of ${period}, which clients reach at ${name}:${HOST_PORT}. Written by gossip configure.
+  const folder = tls ? locateCertificates(output, name) : undefined;
+  const servers = { node: listServiceNames(name, namespace) };
+  const certificates = folder ? await createCertificateFiles(folder, servers, flags) : [];
+  const kubectl = namespace ? `kubectl --namespace ${namespace}` : 'kubectl';
+  const createSecret = formatCreateSecret(nameSecret(name), kubectl);
+  const header = `# Node services with a period of ${period}, which clients reach at ${tls ? 'https' : 'http'}://${name}:${HOST_PORT}. Written by gossip configure.
 # The cluster must be able to pull ${image}. To name another image, write this file again with --image.
 # Create the Secret with their tokens once, in the namespace in which you apply this file:
 #   ${createSecret}
-`;
-  await writeTexts(output, [header, formatForKubectl(objects)]);
+${folder ? `# Store their certificate there too, and again after each renewal:\n#   ${visibleLine(formatStoreCertificate(folder, name, kubectl))}\n` : ''}`;
+  await writeWithFiles(output, header + formatForKubectl(objects), certificates, folder);
   notice(`the pods need a Secret with their tokens; to create it once: ${createSecret}`);
+  if (folder === undefined) return;
+  notice(
+    `they also need one with their certificate; to create or renew it: ${formatStoreCertificate(folder, name, kubectl)}`,
+  );
+  notice(`clients trust them with ${locateAuthority(folder).cert}. ${describeAuthority(folder)}`);
+}
+
+/** Returns the command that creates or updates the Secret with the certificate. Running pods follow it. */
+function formatStoreCertificate(folder: string, name: string, kubectl: string): string {
+  const { cert, key } = locateCertificate(folder, 'node');
+  const files = [
+    [TLS_FILES.cert, cert],
+    [TLS_FILES.key, key],
+    [TLS_FILES.ca, locateAuthority(folder).cert],
+  ].map(([file, path]) => shellWord(`--from-file=${file}=${path}`));
+  // A plain apply would copy the key into an annotation.
+  return `${kubectl} create secret generic ${nameTlsSecret(name)} --type=kubernetes.io/tls ${files.join(' ')} --dry-run=client --output=yaml | ${kubectl} apply --server-side -f -`;
 }
 
 function createJoinVariables(planned: PlannedSimulation, name: string, period: string): Variables {

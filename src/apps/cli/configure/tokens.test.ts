@@ -1,5 +1,5 @@
 import { exec } from 'node:child_process';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv, promisify } from 'node:util';
 import { test } from 'uvu';
@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
 import { readNodeOptions } from '../../../node/environment.ts';
 import { withNode } from '../../../node/served-node.fixture.ts';
-import { gossip, inFolder } from '../command.fixture.ts';
+import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 const PAIR = { 'pair.txt': 'a b\n' };
 const NAMED = ['--host-names', 'node-{index}'];
@@ -30,8 +30,11 @@ for (const [format, output, tokens, flags] of [
       const text = read(folder, tokens);
       if (process.platform !== 'win32')
         assert.is(statSync(join(folder, tokens)).mode & 0o777, 0o600);
-      const others = readdirSync(folder).filter((name) => name !== tokens);
-      const visible = [stdout, stderr, ...others.map((name) => read(folder, name))].join();
+      const visible = [
+        stdout,
+        stderr,
+        ...Object.values({ ...filesBelow(folder), [tokens]: '' }),
+      ].join();
       for (const token of Object.values(parseEnv(text))) assert.not.match(visible, token);
       assert.match(stdout + stderr, tokens);
       for (const more of [[], ['--algorithm', 'untold', '--force']]) {
@@ -47,7 +50,7 @@ test('printed output only names the tokens, and has the command that sets them',
     const { web, 'node-0': node } = parse(compose).services;
     assert.match(node.environment.PEER_TOKEN, /^\$\{PEER_TOKEN:\?/);
     assert.equal(web.environment, { GOSSIP_HOSTS_TOKEN: node.environment.GOSSIP_TOKEN });
-    const { stdout, stderr } = await configure(folder, '--format', 'json', ...NAMED);
+    const { stdout, stderr } = await configure(folder, '--format', 'json', '--no-tls', ...NAMED);
     for (const text of [compose, stderr]) assert.match(text, /export GOSSIP_TOKEN=.* PEER_TOKEN=/);
     const { variables } = JSON.parse(stdout).nodes[0];
     assert.throws(() => readNodeOptions(variables), /GOSSIP_TOKEN is missing/);

@@ -6,8 +6,8 @@ import { parseEnv } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { formatVariables } from '../../../runner/node-variables.ts';
-import { isStream, type OutputFile, writeOutputs } from '../output/write-outputs.ts';
-import { toTextFile, writeTexts } from '../output/write-texts.ts';
+import { isStream, type OutputFile } from '../output/write-outputs.ts';
+import { writeWithFiles } from '../output/write-texts.ts';
 import { notice } from '../terminal/print.ts';
 
 /** The variables that each node needs. */
@@ -15,10 +15,15 @@ export const NODE_TOKENS = ['GOSSIP_TOKEN', 'PEER_TOKEN'];
 /** The words with which a shell assigns new tokens. */
 const NEW_TOKENS = NODE_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ');
 
+/** Returns the path of the file of --output with another extension, or undefined if the output is no file. */
+export function locateBeside(output: string | undefined, extension: string): string | undefined {
+  if (output === undefined || isStream(output)) return undefined;
+  return `${output.slice(0, output.length - parse(output).ext.length)}.${extension}`;
+}
+
 /** Returns the path of the tokens beside the file of --output, or undefined if the output is no file. */
 export function locateTokens(output?: string): string | undefined {
-  if (output === undefined || isStream(output)) return undefined;
-  return `${output.slice(0, output.length - parse(output).ext.length)}.tokens.env`;
+  return locateBeside(output, 'tokens.env');
 }
 
 /**
@@ -38,11 +43,20 @@ export function createTokenFiles(path: string): OutputFile[] {
   return [{ flag: '--output', path, content, mode: 0o600 }];
 }
 
-/** Writes the file of --output together with its tokens, or prints the text. Says how to set the tokens. */
-export async function writeWithTokens(output: string | undefined, text: string): Promise<void> {
+/** Like `writeWithFiles`, and also writes the tokens beside the file of --output. Says how to set the tokens. */
+export async function writeWithTokens(
+  output: string | undefined,
+  text: string,
+  files: readonly OutputFile[] = [],
+  folder?: string,
+): Promise<void> {
   const tokens = locateTokens(output);
-  if (tokens === undefined) await writeTexts(output, [text]);
-  else await writeOutputs([toTextFile(output!, [text]), ...createTokenFiles(tokens)]);
+  await writeWithFiles(
+    output,
+    text,
+    [...files, ...(tokens ? createTokenFiles(tokens) : [])],
+    folder,
+  );
   notice(`all nodes need the same secret tokens; to set them: ${formatSetTokens(tokens)}`);
 }
 
@@ -54,7 +68,7 @@ export function formatSetTokens(path?: string): string {
 }
 
 /** Returns the command of a POSIX shell that creates a Secret with new tokens. It fails if the Secret exists. */
-export function formatCreateSecret(secret: string): string {
+export function formatCreateSecret(secret: string, kubectl: string): string {
   // printf is built into the shell, so no process has a token as an argument.
-  return `printf '%s\\n' ${NEW_TOKENS} | kubectl create secret generic ${secret} --from-env-file=/dev/stdin`;
+  return `printf '%s\\n' ${NEW_TOKENS} | ${kubectl} create secret generic ${secret} --from-env-file=/dev/stdin`;
 }

@@ -16,6 +16,22 @@ export function writeTexts(output: string | undefined, texts: Texts, mark?: Mark
   return writeOutputs([{ ...toTextFile(output, texts), mark }]);
 }
 
+/**
+ * Like `writeTexts`, for a text that needs other files. Nothing is written or printed unless all of them can be written.
+ *
+ * @param folder a folder of those files, to create it if it is missing
+ */
+export async function writeWithFiles(
+  output: string | undefined,
+  text: string,
+  files: readonly OutputFile[],
+  folder?: string,
+): Promise<void> {
+  if (output !== undefined) return writeOutputs([...files, toTextFile(output, [text])], folder);
+  await writeOutputs(files, folder);
+  await printAll([text]);
+}
+
 /** Returns a file of --output that holds a stream of strings. It is compressed if its name ends in .gz. */
 export function toTextFile(path: string, texts: Texts): OutputFile {
   function content(to: string): Promise<void> {
