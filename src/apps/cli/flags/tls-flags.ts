@@ -115,7 +115,7 @@ export function guardToken(
   if (!insecure) {
     const fix =
       remote.url === undefined
-        ? '--tls-cert, --tls-key and --tls-ca (to create the files for these flags, run "gossip certificates")'
+        ? '--tls-cert, --tls-key and --tls-ca (to create the files for these flags, run "gossip certificates"; to call a node of gossip configure, give only its ca.pem as --tls-ca)'
         : 'https://';
     throw inputError(
       `${variable} would cross the network unencrypted (${remote.host}): use ${fix}, or allow unencrypted traffic with --insecure`,
