@@ -31,18 +31,18 @@ export interface Calls {
   respond(request: Opened): NoteInit;
 }
 
-interface CallParts {
+export interface CallParts {
   readonly store: Store;
   readonly wire: Wire;
   readonly repair: Repair;
   readonly neighbors: Neighbors;
   readonly stopping: AbortSignal;
-  readonly payload?: Payload;
 }
 
 /** @param contact returns `Note.contact` */
 export function createCalls(
-  { store, wire, repair, neighbors, stopping, payload }: CallParts,
+  { store, wire, repair, neighbors, stopping }: CallParts,
+  payload?: Payload,
   contact?: () => string | undefined,
 ): Calls {
   const counters = createCounters();

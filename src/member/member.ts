@@ -63,7 +63,7 @@ export function createMember(
   const neighbors = createNeighbors(choice, settings);
   const lower = { store, wire, repair, neighbors, stopping };
   // Those that join read each other's addresses from the store.
-  const calls = createCalls({ ...lower, payload }, joins ? undefined : wire.contact);
+  const calls = createCalls(lower, payload, joins ? undefined : wire.contact);
   const parts = { ...lower, calls };
   const membership = joins
     ? createMembers(parts, resolveSeed, settings)
