@@ -3,7 +3,7 @@
 import { createMember, type PartnerChoice, type ResolveSeed } from '../../member/index.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import { adviseOnToken } from '../../transport/transport.ts';
-import type { TurnParts, Turns } from '../controller/turns.ts';
+import { describeSilence, type TurnParts, type Turns } from '../controller/turns.ts';
 import { toMemberStorage } from '../saved/storage.ts';
 import { COUNT_MODULUS } from '../state.ts';
 import { memberMetrics } from './metrics.ts';
@@ -53,7 +53,7 @@ export function createClock(
     // There is no run that an earlier failure could spoil, so only a neighbor that still fails counts.
     problem() {
       const [partner, failure] = [...member.failures].at(-1) ?? [];
-      return failure ? `${node.name} got no answer from ${partner}: ${failure.reason}` : '';
+      return failure ? describeSilence(node.name, partner!, failure.reason) : '';
     },
     inspectClock: () => ({
       periodMs: period ?? undefined,

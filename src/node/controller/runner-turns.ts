@@ -23,7 +23,7 @@ import {
 import { createRunSaver } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';
 import { createCallQueue } from './queue.ts';
-import type { IsAbandoned, TurnParts, Turns } from './turns.ts';
+import { describeSilence, type IsAbandoned, type TurnParts, type Turns } from './turns.ts';
 
 export function createRunnerTurns(parts: TurnParts): Turns {
   const { node, transport, storage, settings } = parts;
@@ -47,7 +47,7 @@ export function createRunnerTurns(parts: TurnParts): Turns {
   function fail(partner: string, kind: 'lost' | 'unreachable', reason: string): null {
     counters[kind]++;
     failures.set(partner, { reason, at: Date.now() });
-    problem = `${node.name} got no answer from ${partner}: ${reason}`;
+    problem = describeSilence(node.name, partner, reason);
     const message = kind === 'lost' ? 'an exchange was lost' : 'a neighbor is unreachable';
     log(message, { partner, reason });
     if (kind === 'unreachable') return null;

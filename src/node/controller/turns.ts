@@ -50,3 +50,8 @@ export interface TurnParts {
   /** Aborts as soon as the node begins to stop. */
   readonly stopping: AbortSignal;
 }
+
+/** Words `Turns.problem` for a call that has failed. */
+export function describeSilence(node: string, partner: string, reason: string): string {
+  return `${node} got no answer from ${partner}: ${reason}`;
+}
