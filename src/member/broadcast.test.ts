@@ -8,7 +8,7 @@ const GRAPH = { h: 'abcd', a: 'h', b: 'h', c: 'h', d: 'hef', e: 'df', f: 'de' };
 async function startGraph({ start }: Network): Promise<TestNode[]> {
   const nodes = [];
   for (const [name, neighbors] of Object.entries(GRAPH))
-    nodes.push(await start(name, { neighbors: [...neighbors], period: 'manual' }));
+    nodes.push(await start(name, { neighbors: [...neighbors], period: 'manual', wasReady: true }));
   return nodes;
 }
 
@@ -16,7 +16,7 @@ async function startGraph({ start }: Network): Promise<TestNode[]> {
 async function startMembers({ start, pass }: Network): Promise<TestNode[]> {
   const nodes = [];
   for (const name of 'abcde') {
-    nodes.push(await start(name, { join: ['a'], period: '1h' }));
+    nodes.push(await start(name, { join: ['a'], period: '1h', wasReady: true }));
     await pass(200);
   }
   return nodes;

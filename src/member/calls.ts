@@ -4,6 +4,7 @@
  */
 import type { Write } from '../base/gen/gossip/v1/note_pb.ts';
 import { type Counters, createCounters, type PeerReply } from '../transport/transport.ts';
+import type { Identity } from './identity.ts';
 import type { Neighbors } from './membership/neighbors.ts';
 import type { Peer } from './peer.ts';
 import type { Repair } from './repair.ts';
@@ -22,7 +23,7 @@ export interface Calls {
   /** Calls another node. Resolves to the reason if that fails before this member stops, and otherwise to null. */
   toStranger(peer: Peer): Promise<string | null>;
   /** Leaves the payload out, which only turns may spread. */
-  toCatchUp(peer: Peer): Promise<unknown>;
+  toCatchUp(peer: Peer): Promise<Outcome>;
   toLeave(peer: Peer, signal: AbortSignal): Promise<Outcome>;
   isOpen(peer: Peer): boolean;
   /** Adds a listener for each call that ends before the member stops. */
@@ -33,6 +34,7 @@ export interface Calls {
 
 export interface CallParts {
   readonly store: Store;
+  readonly identity: Identity;
   readonly wire: Wire;
   readonly repair: Repair;
   readonly neighbors: Neighbors;
@@ -106,7 +108,9 @@ export function createCalls(
       return outcome.kind === 'reply' || stopping.aborted ? null : outcome.reason;
     },
     toCatchUp: async (peer) =>
-      stopping.aborted || whileOpen(peer, (signal) => call(peer, {}, signal)),
+      stopping.aborted
+        ? { kind: 'unreachable', reason: 'this node is stopping' }
+        : whileOpen(peer, (signal) => call(peer, {}, signal)),
     toLeave: (peer, signal) => call(peer, { value: payload?.value() }, signal),
     isOpen: (peer) => open.has(peer),
     onEnd: (listener) => void listeners.push(listener),

@@ -2,11 +2,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Network, withNetwork } from './network.fixture.ts';
 
+const IDLE = { period: 'manual', wasReady: true };
+
 /** Starts a, b and c without timers. Only a has the entry `last`. */
 async function startWithUntoldEntry(network: Network) {
-  const a = await network.start('a', { neighbors: ['b', 'c'], period: 'manual' });
-  const b = await network.start('b', { neighbors: ['a'], period: 'manual' });
-  const c = await network.start('c', { neighbors: ['a'], period: 'manual' });
+  const a = await network.start('a', { neighbors: ['b', 'c'], ...IDLE });
+  const b = await network.start('b', { neighbors: ['a'], ...IDLE });
+  const c = await network.start('c', { neighbors: ['a'], ...IDLE });
   network.isCut = () => true;
   await a.put('last', 'words');
   await network.pass(6000);
@@ -57,8 +59,8 @@ test('nodes that all stop do not wait for their deadlines', () =>
 
 test('a replayed leave does not make it give up on a neighbor', () =>
   withNetwork(async (network) => {
-    const options = { neighbors: ['a'], period: 'manual' };
-    const a = await network.start('a', { neighbors: ['b'], period: 'manual' });
+    const options = { neighbors: ['a'], ...IDLE };
+    const a = await network.start('a', { neighbors: ['b'], ...IDLE });
     void (await network.start('b', options)).close();
     await network.pass(500);
     const [leave] = network.sent;
@@ -75,6 +77,42 @@ test('a replayed leave does not make it give up on a neighbor', () =>
     network.route = (name) => name;
     await network.pass(500);
     assert.is(b.get('last'), 'words');
+  }));
+
+for (const [problem, save] of [
+  ['fails', () => Promise.reject(new Error('full'))],
+  ['hangs', () => new Promise(() => {})],
+]) {
+  test(`a neighbor whose save ${problem} has not taken the entries over`, () =>
+    withNetwork(async (network) => {
+      const a = await network.start('a', { neighbors: ['b'], ...IDLE });
+      const storage = { load() {}, save };
+      const b = await network.start('b', { neighbors: ['a'], storage, ...IDLE });
+      await a.put('last', 'words');
+      void a.close();
+      await network.pass(5001);
+      assert.is(b.get('last'), 'words');
+      assert.match(a.lines.join(), 'no neighbor that stays has confirmed the last writes');
+    }));
+}
+
+test('it waits for the save of a neighbor that keeps writing', () =>
+  withNetwork(async (network) => {
+    let saved = '';
+    async function save(text) {
+      await new Promise((resolve) => setTimeout(resolve, 700));
+      saved = text;
+    }
+    const a = await network.start('a', { neighbors: ['b'], ...IDLE });
+    const b = await network.start('b', { neighbors: ['a'], storage: { load() {}, save }, ...IDLE });
+    await a.put('last', 'words');
+    const savedAtClose = a.close().then(() => saved);
+    for (let count = 0; count < 100; count++) {
+      void b.put('busy', `${count}`);
+      await network.pass(50);
+    }
+    assert.match(await savedAtClose, 'words');
+    assert.not.match(a.lines.join(), 'last writes');
   }));
 
 test.run();

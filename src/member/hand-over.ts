@@ -14,7 +14,7 @@ const RETRY_MS = 100;
 
 export interface HandOver {
   /**
-   * Calls other nodes until one that stays has all entries, or all are leaving too.
+   * Calls other nodes until one that stays has saved all entries, or all are leaving too.
    *
    * @param deadline in milliseconds
    * @returns the number of entries that no node that stays is known to have
@@ -24,12 +24,20 @@ export interface HandOver {
   onRequest(request: Opened): void;
 }
 
+/** How far the store of one start of a peer has got, and how far it is saved, as positions of that peer. */
+interface Progress {
+  readonly origin: number;
+  readonly position: number;
+  readonly saved: number;
+}
+
 export function createHandOver(
   { store, wire, repair, neighbors: { peers }, calls }: Parts,
   membership: Membership,
 ): HandOver {
   /** The neighbors that have said in a request that they leave. They may be gone before they reply. */
   const leaving = new WeakSet<Peer>();
+  const stores = new WeakMap<Peer, Progress>();
 
   function isLeaving(peer: Peer): boolean {
     // A member whose tombstone has arrived will not answer again.
@@ -52,10 +60,20 @@ export function createHandOver(
     }
 
     async function push(peer: Peer): Promise<void> {
+      /** A reply does not wait for the save, so what was pushed counts only when a later one shows that. */
+      let awaited: (Progress & { readonly pushed: number }) | undefined;
       while (!over.signal.aborted) {
         const { kind } = await calls.toLeave(peer, over.signal);
         if (isLeaving(peer) || over.signal.aborted) return;
-        if (kind === 'reply') noteProgress(repair.pushed(peer));
+        if (kind === 'reply') {
+          const theirs = stores.get(peer)!;
+          if (awaited?.origin !== theirs.origin)
+            awaited = { ...theirs, pushed: repair.pushed(peer) };
+          if (theirs.saved >= awaited.position) {
+            noteProgress(awaited.pushed);
+            awaited = undefined;
+          }
+        }
         if (handed >= end) return;
         await new Promise((resolve) => timers.push(setTimeout(resolve, RETRY_MS)));
       }
@@ -68,7 +86,10 @@ export function createHandOver(
     return handed >= end ? 0 : countAfter(handed);
   }
 
-  wire.onReply(({ peer }) => leaving.delete(peer));
+  wire.onReply(({ peer, sender: { origin }, note: { position, unsaved } }) => {
+    leaving.delete(peer);
+    stores.set(peer, { origin, position, saved: position - unsaved });
+  });
   return {
     run,
     onRequest({ sender, note }) {

@@ -1,6 +1,8 @@
 /**
  * Random histories of writes and faults, against a model of the stamps. GOSSIP_RUNS=full tries 1,000 of them.
  *
+ * Nodes restart with and without their states, seeds are absent, and backups are opened beside the cluster.
+ *
  * Each value is written once, and each key is deleted at most once, so `onEntry` shows which write a node holds.
  */
 import { test } from 'uvu';
@@ -69,6 +71,9 @@ async function play(network: Network, kind: Kind, isFull = false) {
   /** The stamps of every start of every node. */
   const starts: Stamps[] = [];
   const problems: string[] = [];
+  const seeds = oneOf([['a'], ['a', 'b'], sites.map(({ name }) => name)]);
+  const copies: TestNode[] = [];
+  const readyNodes = new WeakSet<TestNode>();
 
   async function start(site: Site, backup = site.backups[0]): Promise<void> {
     const stamps = new Map(backup.stamps);
@@ -77,7 +82,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
     Object.assign(site, { stamps, rotation, saved: backup, isStopping: false });
     const save = (text: string) => (site.saved = { text, stamps: new Map(stamps) });
     site.node = await network.start(site.name, {
-      ...(kind === 'members' ? { join: ['a', 'b'] } : { neighbors: site.neighbors }),
+      ...(kind === 'members' ? { join: seeds } : { neighbors: site.neighbors }),
       ...TOKENS[rotation],
       storage: isFull ? undefined : { load: () => backup.text, save },
       skew: oneOf(SKEWS),
@@ -87,9 +92,29 @@ async function play(network: Network, kind: Kind, isFull = false) {
         stamps.set(key, stamp);
       },
     });
+    const { node } = site;
+    node
+      .ready()
+      .then(() => readyNodes.add(node))
+      .catch(() => {});
+    await network.pass(0);
+  }
+
+  /** Opens a backup under its own name, at another address and with itself as its seed, and writes to it. */
+  async function openCopy({ name, backups, rotation }: Site): Promise<void> {
+    const { text } = backups.at(-1)!;
+    if (kind === 'graph' || copies.length === 2) return;
+    const host = `copy${copies.length}`;
+    const storage = { load: () => text, save() {} };
+    const own = { host, join: [host], advertise: `${host}:1`, storage };
+    const copy = await network.start(name, { ...own, ...TOKENS[rotation] });
+    copies.push(copy);
+    copy.put('copied', host).catch(() => {});
+    await network.pass(0);
   }
 
   async function write({ node, stamps }: Site, key: string, size: number | null): Promise<void> {
+    if (!readyNodes.has(node!)) return;
     const value = size === null ? undefined : `${stampOf.size}`.padEnd(12 + size);
     if (stampOf.has(identify(key, value))) return;
     const clock = network.runAs(node!, Date.now) * 1000;
@@ -128,7 +153,8 @@ async function play(network: Network, kind: Kind, isFull = false) {
     // What the previous action has begun must go on in its own process.
     await network.pass(0);
     const request = oneOf(network.sent);
-    if (request) network.deliver({ ...request, to: oneOf([request.to, oneOf(sites).name]) });
+    if (request && !request.from.startsWith('copy'))
+      network.deliver({ ...request, to: oneOf([request.to, oneOf(sites).name]) });
   }
 
   function changeNetwork(): void {
@@ -152,10 +178,12 @@ async function play(network: Network, kind: Kind, isFull = false) {
     }
     const remove = () => write(site, `k${below(keyCount)}`, null);
     const end = () => (below(2) ? kill(site) : void leave(site));
-    await oneOf([put, put, putMany, remove, end, () => backUp(site), changeNetwork])();
+    const keep = () => (below(3) ? backUp(site) : openCopy(site));
+    await oneOf([put, put, putMany, remove, end, keep, changeNetwork])();
   }
 
-  for (const site of sites) await start(site);
+  for (const site of sites) if (isFull || below(4)) await start(site);
+  await network.pass(isFull ? 4000 : oneOf([0, 11_000]));
   if (isFull) {
     network.isCut = () => true;
     for (let key = 0; key < 280; key++) await write(sites[key % 2], `full${key}`, 65_000);
@@ -177,9 +205,14 @@ async function play(network: Network, kind: Kind, isFull = false) {
   await network.pass(90_000);
 
   assert.equal(problems, []);
+  for (const copy of copies) assert.equal(copy.members(), [copy.name], 'a copy has met a member');
+  assert.not(network.sent.some(({ from, to }) => from.startsWith('copy') && to !== from));
   const list = ({ node }: Site) => [...node!.entries()].map((entry) => identify(...entry));
   for (const site of survivors) {
     const { name, node, neighbors, stamps } = site;
+    const readiness = network.runAs(node!, () => node!.fetch(new Request('http://a/readyz')));
+    await network.pass(1000);
+    assert.is(await (await readiness).text(), 'ready\n', name);
     assert.equal(list(site), list(survivors[0]), `${name} has other entries`);
     for (const [key, stamp] of reached) assert.ok(stamps.get(key)! >= stamp, `${name} lost ${key}`);
     const isNear = (other: Site) =>
@@ -192,7 +225,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
 
 for (const kind of ['members', 'graph'] as const) {
   for (let seed = 1; seed <= HISTORIES; seed++) {
-    test(`survivors converge and lose no write: ${kind}, seed ${seed}`, async () => {
+    test(`survivors get ready, converge and lose no write: ${kind}, seed ${seed}`, async () => {
       const isFull = seed % 100 === (kind === 'members' ? 1 : 50);
       await withNetwork((network) => play(network, kind, isFull), seed);
     });

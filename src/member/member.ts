@@ -3,12 +3,13 @@ import type { Counters, PeerTransport, SealedMessage } from '../transport/transp
 import { createBroadcast } from './broadcast.ts';
 import { createCalls } from './calls.ts';
 import { createHandOver } from './hand-over.ts';
+import { applySeeds, createIdentity } from './identity.ts';
 import { createGraph } from './membership/graph.ts';
 import { createMembers } from './membership/members.ts';
 import { createNeighbors, type Neighbors } from './membership/neighbors.ts';
 import type { ResolveSeed } from './membership/seeds.ts';
 import { createPartners } from './partners.ts';
-import { createReadiness } from './readiness.ts';
+import { CALL_WAIT, createReadiness } from './readiness.ts';
 import { createRepair } from './repair.ts';
 import { createJournal, type MemberStorage } from './saved/journal.ts';
 import type { Saver } from './saved/saver.ts';
@@ -23,6 +24,8 @@ export interface Surroundings {
   readonly transport: PeerTransport;
   readonly resolveSeed: ResolveSeed;
   readonly choice: PartnerChoice;
+  /** The time between its turns, in milliseconds. Default: unknown. */
+  readonly period?: number;
   /** All members of a cluster have one, or none. */
   readonly payload?: Payload;
   readonly storage?: MemberStorage;
@@ -39,6 +42,14 @@ export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
   lastPartner(): string;
   answer(message: unknown): SealedMessage | null;
   checkReadiness(): Promise<string | null>;
+  /**
+   * Waits until its entries are meaningful, or rejects with `unavailable`. Returns nothing if they are.
+   *
+   * @param deadline in milliseconds. Default: long enough for a lone seed
+   */
+  waitToRead(deadline?: number): Promise<void> | undefined;
+  /** Like `waitToRead`, and also rejects if the member cannot save. */
+  waitToWrite(): Promise<void> | undefined;
   /** Makes the calls that should not wait for the first turn. */
   start(): void;
   /** Resolves when the calls of the turn have ended, whether or not they were answered. */
@@ -48,7 +59,7 @@ export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
 }
 
 export function createMember(
-  { transport, resolveSeed, choice, payload, storage }: Surroundings,
+  { transport, resolveSeed, choice, period = Infinity, payload, storage }: Surroundings,
   settings: MemberSettings,
 ): Member {
   const { name, peerToken = '', acceptedPeerToken, log } = settings;
@@ -57,11 +68,13 @@ export function createMember(
   const stopping = stop.signal;
 
   const seal = createSeal(name, [peerToken, ...(acceptedPeerToken ? [acceptedPeerToken] : [])]);
-  const store = createStore(seal.origin, storage?.entries);
-  const wire = createWire(seal, transport, store, stopping, settings);
+  const saved = storage?.saved && applySeeds(storage.saved, settings);
+  const store = createStore(seal.origin, saved?.entries);
+  const identity = createIdentity(seal.origin, store, saved ?? {}, settings);
+  const wire = createWire({ seal, transport, store, identity, stopping }, settings);
   const repair = createRepair(store, wire, stopping);
   const neighbors = createNeighbors(choice, settings);
-  const lower = { store, wire, repair, neighbors, stopping };
+  const lower = { store, identity, wire, repair, neighbors, stopping };
   // Those that join read each other's addresses from the store.
   const calls = createCalls(lower, payload, joins ? undefined : wire.contact);
   const parts = { ...lower, calls };
@@ -69,10 +82,11 @@ export function createMember(
     ? createMembers(parts, resolveSeed, settings)
     : createGraph(parts, choice, settings);
   const partners = createPartners(choice, neighbors, calls);
-  const readiness = createReadiness(parts, membership, settings);
+  const readiness = createReadiness(parts, membership, period, settings);
   const broadcast = createBroadcast(parts, membership);
   const handOver = createHandOver(parts, membership);
-  const saver = storage && createJournal(storage, store, payload, log);
+  const saver =
+    storage && createJournal({ ...storage, saved }, { store, identity, payload }, settings);
   calls.onEnd(() => void saver?.save());
 
   function respond(request: Opened): NoteInit {
@@ -80,8 +94,18 @@ export function createMember(
     broadcast.onRequest(request);
     if (stopping.aborted) handOver.onRequest(request);
     const callsBack = !stopping.aborted && membership.onRequest(request);
-    const starting = !readiness.isReady();
-    return { ...calls.respond(request), ...repair.respond(request), callsBack, starting };
+    const unsaved = saver ? store.position() - saver.savedPosition() : 0;
+    return {
+      ...calls.respond(request),
+      ...repair.respond(request),
+      ...readiness.respond(request),
+      callsBack,
+      unsaved,
+    };
+  }
+
+  function waitToWrite(): Promise<void> | undefined {
+    return readiness.waitForEntries(CALL_WAIT)?.then(saver?.waitToWrite) ?? saver?.waitToWrite();
   }
 
   return {
@@ -94,13 +118,22 @@ export function createMember(
     countBroadcasts: broadcast.count,
     lastPartner: partners.last,
     checkReadiness: readiness.check,
-    start: membership.start,
-    takeTurn: () => Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.takeTurn()]),
+    waitToRead: (deadline = CALL_WAIT) => readiness.waitForEntries(deadline),
+    waitToWrite,
+    start() {
+      membership.start();
+      void readiness.poll();
+    },
+    takeTurn: () => Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.poll()]),
     answer(message) {
       const reply = wire.answer(message, respond);
-      if (reply === null) calls.counters.refused++;
+      if (reply === null) {
+        calls.counters.refused++;
+        return null;
+      }
       // Transports expect the reply at once.
-      else void saver?.save();
+      void saver?.save();
+      void readiness.poll();
       return reply;
     },
     async stop(deadline) {

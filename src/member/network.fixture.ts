@@ -4,6 +4,7 @@ import type { EmbeddedNode, NodeServiceOptions } from '../node/options.ts';
 import { createService, WEB_PLATFORM } from '../node/service.ts';
 import type { PeerMessage, PeerReply, PeerTransport } from '../transport/transport.ts';
 import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
+import { withReadyState } from './saved/ready-state.fixture.ts';
 import { inVirtualTime, type Owner, type VirtualTime } from './virtual-time.fixture.ts';
 
 /** The token of all nodes, unless a test gives another. */
@@ -23,8 +24,13 @@ export interface Sent {
   readonly message: PeerMessage;
 }
 
-/** A node's host is its name, unless its options have another in `host`. */
-export type TestOptions = Partial<NodeServiceOptions> & { host?: string; skew?: number };
+export interface TestOptions extends Partial<NodeServiceOptions> {
+  /** Default: its name. */
+  readonly host?: string;
+  readonly skew?: number;
+  /** Whether it starts as a node that was ready before, and so takes writes at once. */
+  readonly wasReady?: boolean;
+}
 
 /** The network. A test may set its faults at any time. */
 export type Network = ReturnType<typeof createNetwork>;
@@ -44,6 +50,8 @@ function createNetwork(time: VirtualTime) {
     sent: [] as Sent[],
     /** Whether a request vanishes. Replies pass, as through a firewall. */
     isCut: (_from: string, _to: string): boolean => false,
+    /** Whether a request or a reply vanishes. */
+    isLost: (_message: PeerMessage): boolean => false,
     /** The probability with which a request or a reply vanishes. */
     loss: 0,
     delay: (): number => 10,
@@ -61,14 +69,19 @@ function createNetwork(time: VirtualTime) {
   function exchange(owner: Owner, request: Sent): Promise<PeerReply> {
     const { promise, resolve } = Promise.withResolvers<PeerReply>();
     const timer = setTimeout(() => resolve({ kind: 'lost', reason: 'late' }), EXCHANGE_DEADLINE);
-    function transmit(receiver: Owner, arrive: () => void): void {
+    function transmit(
+      receiver: Owner,
+      message: PeerMessage | undefined | null,
+      arrive: () => void,
+    ): void {
+      if (message && network.isLost(message)) return;
       if (Math.random() >= network.loss) time.schedule(receiver, arrive, network.delay());
     }
     network.sent.push(request);
     if (network.isCut(request.from, request.to)) return promise;
-    transmit(wire, () => {
+    transmit(wire, request.message, () => {
       const message = deliver(request);
-      transmit(owner, () => {
+      transmit(owner, message, () => {
         clearTimeout(timer);
         if (message) resolve({ kind: 'reply', message });
         else resolve({ kind: 'unreachable', reason: 'refused', isRefused: message === null });
@@ -78,7 +91,7 @@ function createNetwork(time: VirtualTime) {
   }
 
   async function start(name: string, given: TestOptions): Promise<TestNode> {
-    const { host = name, skew = 0, ...options } = given;
+    const { host = name, skew = 0, wasReady, ...options } = given;
     const owner = { name, skew, lines: [] as string[] };
     const transport: PeerTransport = {
       async listen(_, answer) {
@@ -90,12 +103,14 @@ function createNetwork(time: VirtualTime) {
     };
     const log = (line: string, fields) => owner.lines.push(`${line} ${JSON.stringify(fields)}`);
     const all = { name, period: '1s', peerToken: TOKEN, transport, log, ...options };
+    const prepared = wasReady ? await withReadyState(all) : all;
     await time.pass(0);
-    const node = await time.runAs(owner, () => createService(all, WEB_PLATFORM));
+    const node = await time.runAs(owner, () => createService(prepared, WEB_PLATFORM));
     await time.pass(0);
     return Object.assign(owner, node, {
       put: (key: string, value: string) => time.runAs(owner, () => node.put(key, value)),
       delete: (key: string) => time.runAs(owner, () => node.delete(key)),
+      ready: () => time.runAs(owner, node.ready),
       close: () => time.runAs(owner, node.close),
     });
   }

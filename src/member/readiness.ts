@@ -1,85 +1,166 @@
 /**
- * Whether a member should get clients' calls yet. It is ready once it has caught up with a neighbor that is ready.
- * If all start at once, none is, so it is also ready once it has looked for one in vain, after a deadline.
- * A neighbor that rejects its token, or that has more entries for it, postpones that deadline. A member stays ready.
+ * Whether a member should get clients' calls yet. It is ready once it has caught up with a member that is ready.
+ *
+ * If all start at once, none is. So it searches among its seeds and neighbors, and if for a while nothing stands in the
+ * way (founding.ts), it gets ready by itself: it founds a cluster, or continues the one of its saved state.
  */
-import { adviseOnToken } from '../transport/transport.ts';
+import { CallError, throwIfStopping } from '../server/call-error.ts';
+import { type Finding, judgeSearch, LONG_WAIT, MAX_LONE_WAIT, type Verdict } from './founding.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Parts } from './parts.ts';
 import { createPeer, drawPeers, type Peer } from './peer.ts';
 import type { MemberSettings } from './settings.ts';
+import type { NoteInit, Opened } from './wire/seal.ts';
+import type { Reply } from './wire/wire.ts';
 
-/** In milliseconds. It is long enough for two calls to a frozen neighbor. */
-const READY_DEADLINE = 10_000;
-/** How many neighbors one search calls. */
+/** How long a call on entries waits, in milliseconds. It is long enough for a lone seed. */
+export const CALL_WAIT = MAX_LONE_WAIT + 2000;
+/** How many seeds one search calls, and how many neighbors. */
 const MAX_CALLS = 8;
-/** The shortest time between two searches, and the longest that a check waits for one, in milliseconds. */
+/** The usual time between two searches, and the longest that a check waits for one, in milliseconds. */
 const SEARCH_MS = 500;
+/** How often callers that wait look whether a search is due, in milliseconds. */
+const PAUSE_MS = 50;
 
 export interface Readiness {
-  isReady(): boolean;
-  /** Searches for a ready neighbor if the member needs one. Resolves to why it is not ready, or to null if it is. */
+  /** Resolves to why the member is not ready, or to null if it is. */
   check(): Promise<string | null>;
-  /** Searches if the deadline has passed, so that a member that nobody checks gets ready too. */
-  takeTurn(): Promise<void> | undefined;
+  /**
+   * Waits until the entries are meaningful, which they are at once in a member that was ready before its restart.
+   *
+   * @param deadline in milliseconds
+   * @returns nothing if there is no need to wait. The promise rejects with `unavailable`
+   */
+  waitForEntries(deadline: number): Promise<void> | undefined;
+  /** Searches if that may get the member ready by itself. It has no timer, so turns and requests call this. */
+  poll(): Promise<void> | undefined;
+  respond(request: Opened): NoteInit;
 }
 
+/** @param period in milliseconds */
 export function createReadiness(
-  { wire, neighbors: { peers, answeredAt }, calls }: Parts,
+  { store, wire, identity, neighbors: { peers }, calls, stopping }: Parts,
   { listSeeds }: Membership,
-  { nameOption }: MemberSettings,
+  period: number,
+  settings: MemberSettings,
 ): Readiness {
+  /** A wrong token gets these dropped, but their refusals must go on counting. */
+  const savedMembers = settings.seeds.length > 0 ? [...peers] : [];
+  const replies = new WeakMap<Peer, Pick<Finding, 'isAhead' | 'isReceiving'>>();
   let problem: string | null = 'looking for a ready neighbor';
-  let deadline = performance.now() + READY_DEADLINE;
+  /** Since when nothing has stood in the way, and how long that must last. */
+  let quiet = identity.wasReady() ? { since: performance.now(), wait: LONG_WAIT } : null;
+  let isReceiving = false;
+  let isOwnSeed = false;
   let nextSearchAt = 0;
-  /** Resolves when checks should wait no longer for the latest search. */
-  let waited: PromiseWithResolvers<void> | undefined;
+  let searchWaitedUntil = 0;
+  let pause: PromiseWithResolvers<void> | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** All that wait share one promise, so writes keep their order. */
+  function rest(): Promise<void> {
+    if (pause === undefined) timer = setTimeout(wake, PAUSE_MS);
+    pause ??= Promise.withResolvers();
+    return pause.promise;
+  }
+
+  function wake(): void {
+    clearTimeout(timer);
+    pause?.resolve();
+    pause = undefined;
+  }
 
   function becomeReady(): void {
     problem = null;
-    waited?.resolve();
+    identity.markReady();
+    wake();
   }
 
-  function postpone(reason: string): void {
+  function noteBacklog(): void {
+    if (problem === null || identity.wasReady()) return;
+    problem = 'catching up';
+    isReceiving = true;
+    if (quiet !== null) quiet.since = performance.now();
+  }
+
+  function noteReply({ peer, note, hasCaughtUp }: Reply): void {
     if (problem === null) return;
-    problem = reason;
-    deadline = performance.now() + READY_DEADLINE;
+    const isAhead = !hasCaughtUp && (note.hasEntries || !note.starting);
+    replies.set(peer, { isAhead, isReceiving: note.receiving });
+    if (isAhead) noteBacklog();
+    else if (!note.starting) becomeReady();
   }
 
-  function isSearchDue(): boolean {
-    return problem !== null && performance.now() >= nextSearchAt;
-  }
-
-  /** A neighbor that has answered lately has shown whether it is ready. A new peer leaves it free for turns. */
-  async function listPeers(): Promise<Peer[]> {
-    const isUnheard = ({ name }: Peer) => Date.now() - (answeredAt(name) ?? 0) >= READY_DEADLINE;
-    return [...peers.values().filter(isUnheard).map(createPeer), ...(await listSeeds())];
+  async function probe(peer: Peer): Promise<Finding> {
+    const outcome = await calls.toCatchUp(peer);
+    const last = wire.lastReply(peer);
+    const isSelf = last?.origin === wire.origin;
+    isOwnSeed ||= isSelf && peer.isSeed === true;
+    const failure = replies.has(peer) || outcome.kind === 'reply' ? undefined : outcome;
+    const isRefused = last === undefined && failure?.isRefused === true;
+    return { peer, isSelf, isRefused, reason: failure?.reason, ...replies.get(peer) };
   }
 
   async function search(): Promise<void> {
     const begin = performance.now();
-    waited = Promise.withResolvers();
-    const timer = setTimeout(waited.resolve, SEARCH_MS);
     nextSearchAt = Infinity;
-    await Promise.all(drawPeers(await listPeers(), MAX_CALLS).map(calls.toCatchUp));
-    nextSearchAt = begin + SEARCH_MS;
-    if (performance.now() >= deadline) becomeReady();
-    clearTimeout(timer);
-    waited.resolve();
+    searchWaitedUntil = begin + SEARCH_MS;
+    // New peers leave the neighbors free for turns.
+    const neighbors = [...new Map([...savedMembers, ...peers]).values()].map(createPeer);
+    const drawn = [await listSeeds(), neighbors].flatMap((list) => drawPeers(list, MAX_CALLS));
+    const findings = await Promise.all(drawn.map(probe));
+    searchWaitedUntil = 0;
+    const self = { isOwnSeed, hasNeighbors: peers.size > 0, wasReady: identity.wasReady(), period };
+    if (problem !== null && !stopping.aborted) follow(judgeSearch(findings, self, settings), begin);
+    wake();
   }
 
-  wire.onReply(({ note, hasCaughtUp }) => {
-    if (hasCaughtUp && !note.starting) becomeReady();
-    else if (!hasCaughtUp && (!note.starting || note.writes.length > 0)) postpone('catching up');
-  });
-  wire.onRefusal(() => postpone(`a neighbor rejects this node: ${adviseOnToken(nameOption)}`));
+  const findReadyAt = () => (quiet === null ? Infinity : quiet.since + quiet.wait);
+
+  function follow(verdict: Verdict, begin: number): void {
+    problem = verdict.problem;
+    isReceiving = verdict.isBehind;
+    identity.setAlone(verdict.isAlone);
+    quiet = verdict.wait === null ? null : { since: quiet?.since ?? begin, wait: verdict.wait };
+    nextSearchAt = Math.min(begin + SEARCH_MS, findReadyAt());
+    if (performance.now() >= findReadyAt() && identity.conflict() === null) becomeReady();
+  }
+
+  function searchIfDue(): Promise<void> | undefined {
+    const isDue = problem !== null && !stopping.aborted && performance.now() >= nextSearchAt;
+    return isDue ? search() : undefined;
+  }
+
+  const hasEntries = () => identity.wasReady() && identity.conflict() === null;
+
+  async function wait(end: number): Promise<void> {
+    while (!hasEntries()) {
+      throwIfStopping(stopping);
+      if (identity.conflict() !== null || performance.now() >= end)
+        throw new CallError(
+          `the node is not ready: ${identity.conflict() ?? problem}`,
+          'Unavailable',
+        );
+      void searchIfDue();
+      await rest();
+    }
+  }
+
+  wire.onReply(noteReply);
+  stopping.addEventListener('abort', wake);
   return {
-    isReady: () => problem === null,
+    poll: () => (quiet === null || performance.now() >= findReadyAt() ? searchIfDue() : undefined),
     async check() {
-      if (isSearchDue()) void search();
-      await waited?.promise;
-      return problem;
+      void searchIfDue();
+      const end = searchWaitedUntil;
+      while (problem !== null && performance.now() < Math.min(end, searchWaitedUntil)) await rest();
+      return identity.conflict() ?? problem;
     },
-    takeTurn: () => (isSearchDue() && performance.now() >= deadline ? search() : undefined),
+    waitForEntries: (deadline) => (hasEntries() ? undefined : wait(performance.now() + deadline)),
+    respond({ note }) {
+      if (problem === null) return {};
+      if (note.identities.length > 0 && note.hash !== store.hash()) noteBacklog();
+      return { starting: true, hasEntries: store.hasEntries(), receiving: isReceiving };
+    },
   };
 }

@@ -5,8 +5,16 @@ export interface MemberSettings extends PeerSettings {
   readonly acceptedPeerToken?: string;
   /** With a custom one, a name alone is an address. */
   readonly transport?: PeerTransport;
+  readonly founder?: string;
   readonly stateFile?: string;
+  /** Whether nobody has asked for `stateFile`. */
+  readonly isStateFileDefault?: boolean;
   readonly onEntry?: (key: string, value: string | undefined) => unknown;
+}
+
+/** Names a node's storage in messages. */
+export function namePlace({ stateFile, nameOption }: MemberSettings): string {
+  return stateFile === undefined ? 'storage' : `${nameOption('stateFile')} ${stateFile}`;
 }
 
 /** Decides whom a member calls in each turn. */

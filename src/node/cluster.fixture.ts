@@ -1,3 +1,4 @@
+import { withReadyState } from '../member/saved/ready-state.fixture.ts';
 import { timedTest } from '../server/within.fixture.ts';
 import { createMemoryTransport } from '../transport/memory.ts';
 import { createNodePlatform } from './node-platform.ts';
@@ -8,7 +9,10 @@ import { createService } from './service.ts';
 export const PEER_TOKEN = 'fedcba9876543210fedc';
 export const LARGEST = 'x'.repeat(64 * 1024);
 
-type Options = Partial<NodeServiceOptions>;
+/** Unless it `isNew`, a node without a state starts as one that was ready before. */
+type Options = Partial<NodeServiceOptions> & { isNew?: boolean };
+
+const prepare = ({ isNew, ...options }) => (isNew ? options : withReadyState(options));
 
 /** For tests: starts nodes that take no turns of their own. By default, a and b are each other's neighbors. */
 export interface Cluster {
@@ -36,7 +40,7 @@ export function testCluster(title: string, body: (cluster: Cluster) => Promise<v
     async embed(name, options) {
       const neighbors = options?.join ? undefined : [name === 'a' ? 'b' : 'a'];
       const all = { ...defaults(name), period: 'manual', neighbors, transport, ...options };
-      const node = await createService(all, createNodePlatform());
+      const node = await createService(await prepare(all), createNodePlatform());
       // Any other holds no socket or timer, and could wait 5 s for a neighbor that is down.
       if (node.peerPort !== undefined) stops.push(node.close);
       return node;
@@ -44,7 +48,7 @@ export function testCluster(title: string, body: (cluster: Cluster) => Promise<v
     async serve(name, options, host = '127.0.0.1') {
       const neighbors = [`${name === 'a' ? 'b' : 'a'}=127.0.0.1:1`];
       const all = { ...defaults(name), period: '1h', neighbors, port: 0, peerPort: 0, ...options };
-      const node = await serveNode(all, host);
+      const node = await serveNode(await prepare(all), host);
       stops.push(() => node.stop(0));
       return node;
     },

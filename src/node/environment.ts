@@ -4,6 +4,7 @@ import { quoted } from '../base/text/index.ts';
 import { parseNamedAddress } from '../transport/names.ts';
 import { describeNearMisses, rejectNearMisses } from './near-misses.ts';
 import type { NodeServiceOptions } from './options.ts';
+import type { ServeOptions } from './serve-node.ts';
 import { validateOptions } from './settings.ts';
 import {
   DEFAULT_PORT,
@@ -102,6 +103,14 @@ export function readProgramOptions(
 ): NodeServiceOptions & { readonly port: number } {
   rejectNearMisses(environment, KNOWN);
   return readNodeOptions(environment, jsonLog, ignored);
+}
+
+/** Like `readProgramOptions`, for a program that saves a node with a period unless STATE_FILE says otherwise. */
+export function readServeOptions(
+  environment: Readonly<Record<string, unknown>>,
+  ignored?: readonly string[],
+): ServeOptions {
+  return { ...readProgramOptions(environment, ignored), savesByDefault: !environment.STATE_FILE };
 }
 
 const IGNORED_PARAMETERS =

@@ -12,6 +12,6 @@
  * and serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's
  * programs. Callers of nodes use find.ts and client.ts.
  */
-export { readProgramOptions } from './environment.ts';
+export { readServeOptions } from './environment.ts';
 export { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
 export { type ServedNodes, serveNodes } from './serve-nodes.ts';

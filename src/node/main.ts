@@ -1,7 +1,7 @@
 /* The program of `deno task serve`: `gossip node` with few permissions. SIGINT and SIGTERM end it with 0. */
 import process from 'node:process';
 import { GossipError, inputError } from '../base/errors/index.ts';
-import { readProgramOptions } from './environment.ts';
+import { readServeOptions } from './environment.ts';
 import { serveNodes } from './serve-nodes.ts';
 
 try {
@@ -9,7 +9,7 @@ try {
   if (process.argv.some((argument) => argument.startsWith('--tls-')))
     throw inputError('deno task serve has no flags: for TLS, use deno run -A bin/gossip.js node');
   const signaled = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
-  const node = await serveNodes([readProgramOptions(process.env)]);
+  const node = await serveNodes([readServeOptions(process.env)]);
   await Promise.race([node.stopped, signaled]);
   await node.stop();
   process.exit(0);

@@ -87,17 +87,15 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
 }
 
 /**
- * Saves a node with a `stateFile` for the first time. Call it once the node has all its ports, so that a second start
- * of a running node never touches the file.
+ * Saves a node for the first time, if it was given a `stateFile`. Call it once the node has all its ports, so that a
+ * second start of a running node never touches the file.
  *
  * @throws GossipError `input` if that fails
  */
 export async function checkStateFile({ controller, settings }: OpenedNode): Promise<void> {
-  const { stateFile, nameOption } = settings;
-  if (stateFile === undefined || (await controller.save())) return;
-  throw inputError(
-    `${nameOption('stateFile')} ${stateFile} cannot be written: see the log for the cause. Give each node its own file in a folder to which this user can write; in a container, mount that folder, and not the file`,
-  );
+  if (settings.stateFile === undefined || settings.isStateFileDefault) return;
+  const problem = await controller.save();
+  if (problem !== null) throw inputError(problem);
 }
 
 /** Only a node with a period loads the code of a member, because hundreds of others may start at once. */

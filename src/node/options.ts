@@ -17,6 +17,8 @@ export interface NodeServiceOptions {
    * node. The node joins their cluster, in which all members are neighbors. It implies a `period` of 1 s.
    */
   readonly join?: readonly string[];
+  /** With `join`: the name of the only node that may found a cluster while a seed does not answer. Default: any node. */
+  readonly founder?: string;
   /**
    * The `host:port` or URL at which other nodes reach a node with a period. Default: its peer port, at the address that
    * its connections to them have.
@@ -107,17 +109,23 @@ export interface NodeServiceOptions {
 /**
  * A running node that your program can use directly. `put`, `delete`, `offer` and `gossip` resolve once the state is
  * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries need a period.
+ * `put` and `delete` first wait up to 7 s for `ready`, and then reject likewise.
  */
 export interface EmbeddedNode {
   /** Answers calls in gRPC-web and Connect, and /healthz and /readyz. On Node and Deno, it also answers /metrics. */
   readonly fetch: (request: Request) => Promise<Response>;
   /**
    * Finishes the exchanges in flight, rejects new ones, and leaves the transport. It may be called again. A node with a
-   * period says that it leaves, and waits up to 5 s until a neighbor that stays has its entries.
+   * period says that it leaves, and waits up to 5 s until a neighbor that stays has saved its entries.
    */
   readonly close: () => Promise<void>;
   /** The port on which it listens for its neighbors, if its transport has ports. */
   readonly peerPort?: number;
+  /**
+   * Resolves when `get` and `entries` are meaningful: the node has caught up with its cluster, has founded one, or had
+   * done so before its restart. Rejects with `failed` if the node closes first, or if its state is another cluster's.
+   */
+  readonly ready: () => Promise<void>;
   /** Writes a text under a key. Rejects with `input` if either is too long, and with `failed` if the store is full. */
   readonly put: (key: string, value: string) => Promise<void>;
   /** Returns the value that this node has for a key. */

@@ -1,5 +1,6 @@
 import module from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { nameDefaultFile } from '../member/saved/state-file-names.ts';
 import { isLoopback } from '../server/address.ts';
 import { rejectForeignPage } from '../server/http/gate/names.ts';
 import {
@@ -22,7 +23,7 @@ import { listMessageLimits } from './message-limits.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { checkStateFile, openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
-import { resolveOptions } from './settings.ts';
+import { type NodeSettings, resolveOptions } from './settings.ts';
 import type { Audience } from './site.ts';
 
 /** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
@@ -33,7 +34,11 @@ const STOP_DEADLINE = 8000;
  */
 const MIN_DRAIN_MS = 200;
 
-export type ServeOptions = NodeServiceOptions & { readonly port: number };
+export interface ServeOptions extends NodeServiceOptions {
+  readonly port: number;
+  /** Whether a node with a period gets a file in the working folder. It must have no `stateFile`. */
+  readonly savesByDefault?: boolean;
+}
 
 export interface ServedNode {
   readonly controller: NodeController;
@@ -58,12 +63,13 @@ export interface ServedNode {
  * @throws GossipError `input` if the options are invalid, or if the node cannot listen on a port or address
  */
 export async function serveNode(
-  options: ServeOptions,
+  { savesByDefault, ...options }: ServeOptions,
   host?: string,
   credentials?: Credentials,
   budget?: SocketBudget,
 ): Promise<ServedNode> {
-  const settings = resolveOptions(options);
+  const given = resolveOptions(options);
+  const settings = savesByDefault ? addDefaultFile(given) : given;
   rejectManualPeriod(options);
   const { log } = settings;
   const ca = credentials?.ca;
@@ -153,6 +159,11 @@ export async function serveNode(
     stateFile: settings.stateFile,
   });
   return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };
+}
+
+function addDefaultFile(settings: NodeSettings): NodeSettings {
+  if (settings.period === undefined) return settings;
+  return { ...settings, stateFile: nameDefaultFile(settings.name), isStateFileDefault: true };
 }
 
 function findAudience(host = '', credentials?: Credentials): Audience {

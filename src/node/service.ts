@@ -37,8 +37,8 @@ export async function createService(
   }
 
   async function save(): Promise<void> {
-    if (!(await controller.save()))
-      throw new GossipError('failed', 'the node could not save its state: see its log');
+    const problem = await controller.save();
+    if (problem !== null) throw new GossipError('failed', problem);
   }
 
   /** Changes the node for its program, and saves it, as the handler does for a caller. */
@@ -52,6 +52,11 @@ export async function createService(
     } finally {
       await save();
     }
+  }
+
+  function write(apply: (entries: Entries) => void): Promise<void> {
+    const applyNow = () => apply(controller.entries);
+    return change(() => controller.waitToWrite()?.then(applyNow) ?? applyNow());
   }
 
   async function offer(value: number): Promise<number> {
@@ -90,8 +95,9 @@ export async function createService(
     gossip,
     peerPort: listener.port,
     value: controller.node.value,
-    put: (key, value) => change(() => controller.entries.put(key, value)),
-    delete: (key) => change(() => controller.entries.delete(key)),
+    ready: async () => controller.waitToRead(Infinity)?.catch(throwForProgram),
+    put: (key, value) => write((entries) => entries.put(key, value)),
+    delete: (key) => write((entries) => entries.delete(key)),
     get: (key) => read((entries) => entries.find(key))?.write.value,
     entries: (prefix = '') =>
       read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),

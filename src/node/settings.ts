@@ -6,6 +6,7 @@ import { isName } from '../base/schema/index.ts';
 import { isRecord, toRecord } from '../base/schema/record.ts';
 import { readSecret } from '../base/schema/secret.ts';
 import { formatCount, quoted, redactUrl } from '../base/text/index.ts';
+import type { MemberSettings } from '../member/settings.ts';
 import { isOrigin, isServiceLink } from '../server/address.ts';
 import type { Measure } from '../strategies/index.ts';
 import {
@@ -35,7 +36,8 @@ type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
 export interface NodeSettings
   extends Omit<NodeServiceOptions, Defaulted | 'neighbors'>,
     Required<Pick<NodeServiceOptions, Defaulted>>,
-    Contacts {}
+    Contacts,
+    Pick<MemberSettings, 'isStateFileDefault'> {}
 
 /**
  * Validates options, and adds their defaults.
@@ -177,6 +179,10 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
     'seeds, each as host, host:port or URL (http or https, without a user or a query)',
     (item) => isText(item) && parseSeed(item) !== null,
   ),
+  founder: mustBe(
+    'the name of a seed, such as gossip-0',
+    (input) => isText(input) && isName(input),
+  ),
   advertise: mustBe(
     'the host:port or the URL at which other nodes reach this one, such as 10.0.0.7:50052',
     (input) => isText(input) && readEndpoint(input) !== null,
@@ -246,6 +252,8 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
   if (join?.length === 0) yield `${nameOption('join')} is empty: it must name at least one seed`;
   if (join !== undefined && names.length > 0)
     yield `${nameOption('join')} cannot be combined with ${NEIGHBORS}: remove one of them`;
+  if (options.founder !== undefined && join === undefined)
+    yield `${nameOption('founder')} needs ${nameOption('join')}: remove it, or name seeds`;
   if (twice !== undefined) yield `${NEIGHBORS} lists ${twice} twice: name each neighbor once`;
   if (names.includes(name))
     yield `${NEIGHBORS} names the node itself, ${name}: it must name only its neighbors`;

@@ -80,8 +80,8 @@ export function createNodeSite(
   // A caller must not see a state that the end of the isolate could undo.
   const saveBeforeResponse: Interceptor = (next) => (request) =>
     next(request).finally(async () => {
-      if (await controller.save()) return;
-      throw new ConnectError('the node could not save its state: see its log', Code.Unavailable);
+      const problem = await controller.save();
+      if (problem !== null) throw new ConnectError(problem, Code.Unavailable);
     });
   // Even an empty list would replace the server's interceptors.
   const saving = controller.hasStorage ? { interceptors: [saveBeforeResponse] } : {};
@@ -90,7 +90,12 @@ export function createNodeSite(
     period === undefined
       ? { reading: saving, sized: {}, stopGate: requestGate, admitNeighbor: admitPlain }
       : { reading: {}, sized: SEALED_SIZE, stopGate: admitOwner, admitNeighbor: requirePeerToken };
-  const findFault = () => (controller.cannotSave() ? 'cannot save its state: see its log' : null);
+
+  /** The node is healthy before it is ready, and only its entries must wait. */
+  async function isServing(service: string): Promise<boolean> {
+    const problem = service === EntryService.typeName ? await controller.checkReadiness() : null;
+    return (problem ?? controller.findFault()) === null;
+  }
 
   return {
     routes(router) {
@@ -126,11 +131,11 @@ export function createNodeSite(
         ...saving,
         ...sized,
       });
-      standardServices(router, controller.stopping, controller.cannotSave);
+      standardServices(router, controller.stopping, isServing);
     },
     pages: {
       isServing: () => !controller.stopping.aborted,
-      findFault,
+      findFault: controller.findFault,
       probeReadiness: controller.checkReadiness,
       metrics: platform.formatMetrics?.(nodeMetrics(controller), { node: name }),
     },

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { parseDecimal } from '../base/schema/index.ts';
 import { toBoolean } from '../base/text/index.ts';
+import { NO_FILE } from '../member/saved/state-file-names.ts';
 
 /** The port on which runners call a node by default, as in the original Python implementation. */
 export const DEFAULT_PORT = 50051;
@@ -35,6 +36,11 @@ export const NODE_VARIABLES = z.object({
     list,
     'In place of `NEIGHBORS`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this node. Without a port, it has `PEER_PORT`. The node joins their cluster, in which all members are neighbors. It implies a `GOSSIP_PERIOD` of `1s`.',
   ),
+  FOUNDER: sets(
+    'founder',
+    text.transform((given) => given || undefined),
+    'With `JOIN`: the `HOSTNAME` of the only node that may found a cluster while a seed does not answer. Default: any node may, after 10 s.',
+  ),
   ADVERTISE: sets(
     'advertise',
     text.transform((given) => given || undefined),
@@ -57,8 +63,8 @@ export const NODE_VARIABLES = z.object({
   ),
   STATE_FILE: sets(
     'stateFile',
-    text.transform((given) => given || undefined),
-    'A file in which the node saves its value and its entries before it acknowledges a write, and from which it continues after a restart. Its folder must exist. Default: they are only in memory.',
+    text.transform((given) => (given && !NO_FILE.test(given) ? given : undefined)),
+    'A file in which the node saves its value and its entries before it acknowledges a write, and from which it continues after a restart. Its folder must exist. With `none`, they are only in memory. Default: with a period, `gossip node` and `deno task serve` use `HOSTNAME.state` in the working folder, from the first entry on; otherwise `none`.',
   ),
   GRPC_PORT: sets(
     'port',

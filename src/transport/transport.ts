@@ -26,8 +26,8 @@ export type PeerReply<Message = PeerMessage> =
   | { readonly kind: 'reply'; readonly message: Message }
   /** The partner did not read the message, so nothing changed. With `isRefused`, it is up, but `answer` returned null. */
   | { readonly kind: 'unreachable'; readonly reason: string; readonly isRefused?: boolean }
-  /** It is unknown whether the partner took part. */
-  | { readonly kind: 'lost'; readonly reason: string };
+  /** It is unknown whether the partner took part. With `isRefused`, its reply has another token. */
+  | { readonly kind: 'lost'; readonly reason: string; readonly isRefused?: boolean };
 
 /** The number of exchanges since the node started, by outcome. The metric `gossip_exchanges_total` describes each. */
 export type Counters = Record<

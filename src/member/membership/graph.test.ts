@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { type Network, type TestOptions, withNetwork } from '../network.fixture.ts';
 
 async function startPair(network: Network, options: TestOptions = {}) {
-  const a = await network.start('a', { neighbors: ['b'], ...options });
+  const a = await network.start('a', { neighbors: ['b'], wasReady: true, ...options });
   const b = await network.start('b', { neighbors: ['a'] });
   return { a, b };
 }

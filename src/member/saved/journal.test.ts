@@ -3,8 +3,17 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { callJson, createStorage, errorOf, testCluster } from '../../node/cluster.fixture.ts';
+import { GossipError } from '../../base/errors/index.ts';
+import {
+  callJson,
+  createStorage,
+  errorOf,
+  LARGEST,
+  testCluster,
+} from '../../node/cluster.fixture.ts';
 import { until } from '../../server/within.fixture.ts';
+import { createMemoryTransport } from '../../transport/memory.ts';
+import { DISK_FULL } from './saver.ts';
 
 const JOIN = { join: ['b:1'] };
 const readSaved = (name) => readFileSync(`testing/data/saved-nodes/${name}.json`, 'utf8');
@@ -50,7 +59,8 @@ testCluster('a write fails with its save, which the next turn tries again', asyn
   assert.is((await put(a, 'second')).code, 'unavailable');
   storage.save = save;
   await a.gossip();
-  assert.match(storage.load(), 'second');
+  assert.match(storage.load(), 'first');
+  assert.is(a.get('k'), 'first', 'while it could not save, it has refused writes');
 });
 
 testCluster('no change of settings discards entries or tombstones', async ({ embed }) => {
@@ -102,12 +112,15 @@ for (const [file, value] of [
   testCluster(`${file} opens with its value on a node with a period`, async ({ embed }) => {
     const storage = createStorage(readSaved(file));
     const options = { value: undefined, ...JSON.parse(storage.load()).settings, storage };
-    await embed(options.neighbors[0]);
+    const join = [options.neighbors[0]];
+    const neighbor = await embed(join[0], { join, period: '10ms', isNew: true });
+    await neighbor.ready();
     const a = await embed('a', options);
     assert.is(a.value(), value);
     await a.put('k', 'v');
     await a.close();
     const again = await embed('a', options);
+    await neighbor.close();
     assert.equal([again.value(), again.get('k')], [value, 'v']);
   });
 }
@@ -117,13 +130,64 @@ testCluster('version 2 opens with entries, tombstones and members', async ({ emb
   const a = await embed('a', { ...JOIN, storage });
   assert.equal([a.value(), a.members()], [3, ['a', 'b']]);
   assert.equal(Object.fromEntries(a.entries()), { color: 'blue 🙂', empty: '' });
-  const older = JSON.parse(storage.load());
+  const older = JSON.parse(readSaved('version-2'));
   older.name = 'b';
   older.entries = { writes: [['gone', 'old', 1, 1, 1]], heads: [] };
   const b = await embed('b', { ...JOIN, storage: createStorage(JSON.stringify(older)) });
   await a.gossip();
   assert.equal([...b.entries()], [...a.entries()]);
   assert.is(b.get('gone'), undefined);
+});
+
+/** A medium that holds at most `capacity` characters, counting the new text of a save beside the old one. */
+function createDisk() {
+  const disk = { text: null, capacity: Infinity, rewrites: 0, cutsBack: true };
+  function take(more) {
+    if ((disk.text ?? '').length + more.length > disk.capacity)
+      throw new GossipError('failed', 'the disk is full', { reason: DISK_FULL });
+    return more;
+  }
+  return Object.assign(disk, {
+    load: () => disk.text,
+    save(text) {
+      disk.rewrites++;
+      disk.text = take(text);
+    },
+    append: (text) => (disk.text += take(text)),
+  });
+}
+
+testCluster(
+  'a disk without room for a second copy takes writes, also after a restart',
+  async ({ embed }) => {
+    const storage = createDisk();
+    const a = await embed('a', { storage });
+    for (let key = 0; key < 20; key++) await a.put(`${key}`, LARGEST);
+    storage.capacity = storage.text.length + 1000;
+    assert.match((await errorOf(a.put('large', LARGEST))).message, 'the disk is full');
+    storage.capacity += 400_000;
+    await a.put('small', 'v');
+    const again = await embed('a', { storage, transport: createMemoryTransport() });
+    await again.offer(3);
+    const { rewrites } = storage;
+    for (let key = 0; key < 20; key++) await again.delete(`${key}`);
+    assert.is(storage.rewrites, rewrites);
+    const last = await embed('a', { storage, transport: createMemoryTransport() });
+    assert.equal([last.value(), ...last.entries().keys()], [3, 'large', 'small']);
+  },
+);
+
+testCluster('a storage whose append has failed gets the whole text', async ({ embed }) => {
+  const storage = createStorage();
+  const a = await embed('a', { storage });
+  await a.put('first', 'v');
+  storage.append = (text) => {
+    storage.texts.push(storage.load() + text.slice(0, 9));
+    throw new Error('broken');
+  };
+  await a.put('second', 'v');
+  const again = await embed('a', { storage, transport: createMemoryTransport() });
+  assert.equal([...again.entries().keys()], ['first', 'second']);
 });
 
 test.run();

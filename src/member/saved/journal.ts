@@ -1,56 +1,124 @@
-/** Saves a member: it appends the new writes, and replaces the whole text only once those outweigh it. */
-import type { Log } from '../../base/log.ts';
-import type { Payload } from '../settings.ts';
+/** Saves a member: it appends the changes, and replaces the whole text only once those outweigh it. */
+import { CallError } from '../../server/call-error.ts';
+import type { Identity } from '../identity.ts';
+import type { MemberSettings, Payload } from '../settings.ts';
 import type { Store } from '../store/store.ts';
-import { formatState, formatWrites, type SavedEntries } from './format.ts';
-import { createSaver, type NodeStorage, type Saver } from './saver.ts';
+import { formatChanges, formatState, type Line, type SavedMember } from './format.ts';
+import { createSaver, isDiskFull, type Medium, type Saver } from './saver.ts';
 
 /** Appended lines may take as many characters as the state before them, and at least so many. */
 const MIN_APPENDED = 64 * 1024;
 
 export interface MemberStorage {
-  readonly medium: NodeStorage;
-  readonly entries?: SavedEntries;
+  readonly medium: Medium;
+  /** Absent if the medium is empty. */
+  readonly saved?: SavedMember;
   /** Whether the medium needs no save until something changes. */
   readonly isCurrent: boolean;
-  /** Returns the fields that the member's owner keeps in the first line, with the payload among them. */
+  /** Returns the fields that the member's owner keeps, with the payload among them. */
   readOwner(): object;
 }
 
-/** Only the store and the payload are worth a save, and not each turn. */
+export interface Journal extends Saver {
+  /** Returns the position up to which the store would outlast a crash. */
+  savedPosition(): number;
+  /** Saves first if a write might not be saved. The promise rejects with `unavailable`. */
+  waitToWrite(): Promise<void> | undefined;
+}
+
+interface JournalParts {
+  readonly store: Store;
+  readonly identity: Identity;
+  readonly payload?: Payload;
+}
+
+/** What a medium holds. */
+interface End {
+  readonly sum: string;
+  readonly position: number;
+  /** Stands for the fields beside the entries. */
+  readonly fields: string;
+}
+
+/** Only the store, the cluster and the payload are worth a save, and not each turn. */
 export function createJournal(
-  { medium, isCurrent, readOwner }: MemberStorage,
-  store: Store,
-  payload: Payload | undefined,
-  log: Log,
-): Saver {
-  /** What the medium has, and how many more characters it may get. Null if that is unknown, as after a failure. */
-  let end: { readonly value?: number; position: number; room: number } | null = null;
+  { medium, saved, isCurrent, readOwner }: MemberStorage,
+  { store, identity, payload }: JournalParts,
+  { isStateFileDefault, log }: MemberSettings,
+): Journal {
+  /** Null if no line may be appended. */
+  let end: End | null = saved?.sum
+    ? { sum: saved.sum, position: store.position(), fields: '' }
+    : null;
+  /** How many characters may be appended before the text is replaced. The first save replaces it. */
+  let room = 0;
+  let savedPosition = store.position();
+  /** Nobody has asked for the default file, so it is created only for an entry. */
+  let isDeferred = isStateFileDefault === true && saved === undefined;
+
+  const describeFields = () => JSON.stringify([payload?.value(), identity.snapshot()]);
+
+  async function commit(line: Line, send: (text: string) => unknown): Promise<void> {
+    const next = { sum: line.sum, position: store.position(), fields: describeFields() };
+    const before = end;
+    end = null;
+    try {
+      await send(line.text);
+    } catch (error) {
+      if (medium.cutsBack) end = before;
+      throw error;
+    }
+    end = next;
+    savedPosition = next.position;
+    isDeferred = false;
+  }
 
   async function replace(): Promise<void> {
-    const text = formatState(readOwner(), store.snapshot());
-    const room = Math.max(text.length, MIN_APPENDED);
-    const written = { value: payload?.value(), position: store.position(), room };
-    await medium.save(text);
-    end = written;
+    const line = formatState(readOwner(), {
+      cluster: identity.snapshot(),
+      entries: store.snapshot(),
+    });
+    await commit(line, (text) => medium.save(text));
+    room = Math.max(line.text.length, MIN_APPENDED);
+  }
+
+  function formatNext({ sum, position, fields }: End): Line {
+    const changed =
+      fields === describeFields() ? {} : { ...readOwner(), cluster: identity.snapshot() };
+    return formatChanges(changed, store.read(position, Infinity, () => true).writes, sum);
+  }
+
+  async function append(line: Line): Promise<void> {
+    await commit(line, (text) => medium.append!(text));
+    room -= line.text.length;
   }
 
   async function write(): Promise<void> {
-    const before = end;
-    end = null;
-    if (medium.append === undefined || before === null || before.value !== payload?.value())
-      return replace();
-    const { writes, through } = store.read(before.position, before.room, () => true);
-    const line = formatWrites(writes);
-    if (through < store.position() || line.length > before.room) return replace();
+    if (end === null || medium.append === undefined) return replace();
+    const line = formatNext(end);
+    if (line.text.length <= room)
+      return append(line).catch((error) => (isDiskFull(error) ? Promise.reject(error) : replace()));
     try {
-      await medium.append(line);
-    } catch {
-      // The text may be gone, or end in a part of the line. If the medium is broken, this fails too.
-      return replace();
+      await replace();
+    } catch (error) {
+      if (!isDiskFull(error)) throw error;
+      // The disk may have room for the line, if not for a second copy.
+      room = 2 * Math.max(line.text.length, MIN_APPENDED);
+      await append(formatNext(end));
     }
-    end = { ...before, position: through, room: before.room - line.length };
   }
 
-  return createSaver(write, () => `${payload?.value()} ${store.position()}`, isCurrent, log);
+  const saver = createSaver(write, () => `${store.position()} ${describeFields()}`, isCurrent, log);
+  const isNeeded = () => !isDeferred || store.hasEntries();
+
+  async function saveFirst(): Promise<void> {
+    if (!(await saver.save())) throw new CallError(saver.findProblem()!, 'Unavailable');
+  }
+
+  return {
+    save: () => (isNeeded() ? saver.save() : Promise.resolve(true)),
+    findProblem: () => (isNeeded() ? saver.findProblem() : null),
+    savedPosition: () => (isNeeded() ? savedPosition : store.position()),
+    waitToWrite: () => (isDeferred || saver.findProblem() !== null ? saveFirst() : undefined),
+  };
 }

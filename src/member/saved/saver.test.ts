@@ -8,8 +8,14 @@ const TOKEN = { 'gossip-token': 'secret' };
 
 async function start(network, options = {}) {
   const storage = createStorage();
-  const b = await network.start('b', { neighbors: ['a'], ...options });
-  const a = await network.start('a', { neighbors: ['b'], token: 'secret', storage, ...options });
+  const b = await network.start('b', { neighbors: ['a'], wasReady: true, ...options });
+  const a = await network.start('a', {
+    neighbors: ['b'],
+    token: 'secret',
+    storage,
+    wasReady: true,
+    ...options,
+  });
   /** Each ends a save that hangs. */
   const hung = [];
   const { save } = storage;
@@ -46,7 +52,7 @@ test('a save that hangs fails its writes at the deadline, and holds no read', ()
     assert.is(await readHealth(a), '503 NOT_SERVING');
     assert.match(a.lines.join(), 'has not answered in 5000 ms');
     // No time passes for these, so they keep nothing in memory.
-    await errorOf(a.put('k', 'third'));
+    await errorOf(a.put('k', 'refused'));
     assert.is(
       (await callJson(a, 'v1.EntryService/Delete', { key: 'x' }, TOKEN)).code,
       'unavailable',
@@ -59,7 +65,7 @@ test('a save that hangs fails its writes at the deadline, and holds no read', ()
     recover();
     await network.pass(0);
     assert.is(await readHealth(a), '200 SERVING');
-    assert.match(storage.load(), /third.*theirs/);
+    assert.match(storage.load(), /second.*theirs/);
   }));
 
 test('a save that hangs does not hold close()', () =>

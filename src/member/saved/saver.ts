@@ -1,9 +1,12 @@
 /** The order and the deadline of a node's saves. */
+import { GossipError } from '../../base/errors/index.ts';
 import type { Log } from '../../base/log.ts';
 
 /** How long callers wait for a save, in milliseconds. */
 export const SAVE_DEADLINE = 5000;
 const FAILURE = 'the node could not save its state';
+/** The reason of a GossipError. */
+export const DISK_FULL = 'DiskFull';
 
 /** Keeps one text for one node. Only one instance of the node may use it at a time. */
 export interface NodeStorage {
@@ -15,6 +18,15 @@ export interface NodeStorage {
   append?(text: string): unknown;
 }
 
+export interface Medium extends NodeStorage {
+  /** Whether an `append` continues the last whole line, whatever has failed since that was saved or loaded. */
+  readonly cutsBack?: boolean;
+}
+
+export function isDiskFull(error: unknown): boolean {
+  return error instanceof GossipError && error.reason === DISK_FULL;
+}
+
 /** Saves the state of a node, one save at a time. */
 export interface Saver {
   /**
@@ -22,8 +34,8 @@ export interface Saver {
    * failure, and then resolves to false. While a save is overdue, it does so at once, so callers cannot fill the heap.
    */
   save(): Promise<boolean>;
-  /** Whether the latest save has failed, or is overdue. */
-  isFailing(): boolean;
+  /** Returns what callers may know if the latest save has failed or is overdue, and otherwise null. */
+  findProblem(): string | null;
 }
 
 /**
@@ -41,10 +53,16 @@ export function createSaver(
   let latest = isSaved ? { revision: revision(), done: Promise.resolve(true) } : null;
   let next: PromiseWithResolvers<boolean> | null = null;
   let queue = Promise.resolve();
-  let status: 'working' | 'failed' | 'overdue' = 'working';
+  let isOverdue = false;
+  let failure: string | null = null;
+
+  function noteFailure(problem: string, shown = 'see its log'): void {
+    log(FAILURE, { problem });
+    failure = `${FAILURE}: ${shown}`;
+  }
 
   function save(): Promise<boolean> {
-    if (status === 'overdue') return Promise.resolve(false);
+    if (isOverdue) return Promise.resolve(false);
     if (latest !== null && latest.revision !== null && latest.revision === revision())
       return latest.done;
     if (next === null) queue = queue.then(saveNext);
@@ -55,9 +73,12 @@ export function createSaver(
   async function tryToWrite(): Promise<boolean> {
     try {
       await write();
+      failure = null;
       return true;
     } catch (error) {
-      log(FAILURE, { problem: `${error}` });
+      // The error of a program's own storage could hold a secret.
+      if (error instanceof GossipError) noteFailure(error.message, error.message);
+      else noteFailure(`${error}`);
       return false;
     }
   }
@@ -70,21 +91,21 @@ export function createSaver(
     latest = attempt;
     // No other save begins meanwhile, because this one could end after all, and replace it with an older state.
     const timer = setTimeout(() => {
-      status = 'overdue';
-      log(FAILURE, { problem: `the storage has not answered in ${SAVE_DEADLINE} ms` });
+      isOverdue = true;
+      noteFailure(`the storage has not answered in ${SAVE_DEADLINE} ms`);
       resolve(false);
       next?.resolve(false);
       next = null;
     }, SAVE_DEADLINE);
     const hasSucceeded = await tryToWrite();
     clearTimeout(timer);
-    const wasOverdue = status === 'overdue';
-    status = hasSucceeded ? 'working' : 'failed';
+    const wasOverdue = isOverdue;
+    isOverdue = false;
     latest = hasSucceeded ? { ...attempt, done: Promise.resolve(true) } : null;
     resolve(hasSucceeded);
     // The calls in the meantime have asked for no save.
     if (wasOverdue && hasSucceeded) void save();
   }
 
-  return { save, isFailing: () => status !== 'working' };
+  return { save, findProblem: () => failure };
 }

@@ -1,8 +1,10 @@
 import {
+  chmodSync,
   copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   statSync,
@@ -24,8 +26,10 @@ import {
 } from '../../node/cluster.fixture.ts';
 import { createService, WEB_PLATFORM } from '../../node/service.ts';
 import { createMemoryTransport } from '../../transport/memory.ts';
+import { openStateFile } from './state-file.ts';
 
 const VERSION_3 = 'testing/data/saved-nodes/version-3.jsonl';
+const VERSION_4 = 'testing/data/saved-nodes/version-4.jsonl';
 
 /** `restart` opens the file as after a crash. */
 function testFile(title, body) {
@@ -59,7 +63,10 @@ testFile('a write adds a line, and the file stays small', async ({ restart, stat
   const a = await restart();
   const before = readFileSync(stateFile, 'utf8');
   await a.put('k', 'v');
-  assert.match(readFileSync(stateFile, 'utf8').replace(before, ''), /^\[\["k","v",[\d,]+\]\]\n$/);
+  assert.match(
+    readFileSync(stateFile, 'utf8').replace(before, ''),
+    /^\{"writes":\[\["k","v",[\d,]+\]\],"sum":"\w+"\}\n$/,
+  );
   for (let count = 0; count < 20; count++) {
     await a.put('k', `${count}${LARGEST}`.slice(0, 30_000));
     assert.ok(statSync(stateFile).size < 100_000);
@@ -76,7 +83,7 @@ testFile('a crash may leave any part of the last line', async ({ restart, stateF
   const cut = fc.integer({ min: 0, max: line.length - 2 });
   const property = fc.asyncProperty(cut, fc.boolean(), async (length, hasHole) => {
     // After a power cut, blocks that were not written read as zeros.
-    const rest = hasHole ? Buffer.from(line).fill(0, 0, length + 1) : line.subarray(0, length);
+    const rest = hasHole ? Buffer.alloc(length + 1) : line.subarray(0, length);
     writeFileSync(stateFile, Buffer.concat([acknowledged, rest]));
     await (await restart()).put('third', 'v');
     assert.equal(listEntries(await restart()), { first: 'v', third: 'v' });
@@ -85,13 +92,74 @@ testFile('a crash may leave any part of the last line', async ({ restart, stateF
   assert.match(logOf('a'), 'is incomplete');
 });
 
-testFile('version 3 opens, also as an editor saves it', async ({ restart, stateFile }) => {
-  const text = readFileSync(VERSION_3, 'utf8');
-  for (const variant of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`, text.trimEnd()]) {
-    writeFileSync(stateFile, variant);
-    const a = await restart();
-    assert.equal([a.value(), listEntries(a)], [3, { color: 'green 🙂', lines: 'one\ntwo' }]);
+for (const file of [VERSION_3, VERSION_4]) {
+  testFile(`${file} opens, also as an editor saves it`, async ({ restart, stateFile }) => {
+    const text = readFileSync(file, 'utf8');
+    for (const variant of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`, text.trimEnd()]) {
+      writeFileSync(stateFile, variant);
+      const a = await restart();
+      assert.equal([a.value(), listEntries(a)], [3, { color: 'green 🙂', lines: 'one\ntwo' }]);
+    }
+  });
+}
+
+testFile('version 4 opens with its members and its cluster', async ({ restart, stateFile }) => {
+  copyFileSync(VERSION_4, stateFile);
+  const a = await restart({ join: ['a'] });
+  await a.ready();
+  assert.equal(a.members(), ['a', 'b']);
+  const identities = /"identities":\[\d+\]/;
+  assert.match(
+    readFileSync(stateFile, 'utf8'),
+    identities.exec(readFileSync(VERSION_4, 'utf8'))[0],
+  );
+});
+
+testFile('any changed bit stops the start, and names its line', async ({ restart, stateFile }) => {
+  const bytes = readFileSync(VERSION_4);
+  // Without its last line break, the last line counts as torn.
+  const place = fc.integer({ min: 0, max: bytes.length - 2 });
+  const property = fc.asyncProperty(place, fc.integer({ min: 0, max: 7 }), async (at, bit) => {
+    const damaged = bytes.with(at, bytes[at] ^ (1 << bit));
+    writeFileSync(stateFile, damaged);
+    const line = bytes.subarray(0, at).filter((byte) => byte === 10).length + 1;
+    const { message } = await errorOf(restart({ isNew: true }));
+    assert.match(message, new RegExp(`^line ${line} of stateFile .* is damaged: |update Gossip`));
+    assert.ok(readFileSync(stateFile).equals(damaged));
+  });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+testFile('so does a line or a write that is missing', async ({ restart, stateFile }) => {
+  const text = readFileSync(VERSION_4, 'utf8');
+  const lines = text.split('\n');
+  for (const [damaged, line] of [
+    [lines.toSpliced(2, 1).join('\n'), 3],
+    [text.replace(/\["lines",[^\]]*\]/, ''), lines.length - 1],
+    [`${text.slice(0, -20)}\n`, lines.length - 1],
+  ]) {
+    writeFileSync(stateFile, damaged);
+    assert.match((await errorOf(restart())).message, `line ${line} of stateFile`);
+    writeFileSync(stateFile, `${lines.slice(0, line - 1).join('\n')}\n`);
+    await restart();
   }
+});
+
+testFile('a temporary file neither stays nor passes its mode on', async (context) => {
+  const { restart, folder, stateFile } = context;
+  writeFileSync(`${stateFile}.a.tmp`, 'left by a crash');
+  chmodSync(`${stateFile}.a.tmp`, 0o660);
+  await restart();
+  assert.equal(readdirSync(folder), ['a.state']);
+  if (process.platform !== 'win32') assert.is(statSync(stateFile).mode & 0o777, 0o600);
+});
+
+testFile('an append first removes a torn line', async ({ stateFile }) => {
+  writeFileSync(stateFile, 'first\ntor');
+  const file = openStateFile({ name: 'a', stateFile });
+  await file.load();
+  await file.append('second\n');
+  assert.is(readFileSync(stateFile, 'utf8'), 'first\nsecond\n');
 });
 
 testFile('the text of any storage opens as a file', async ({ restart, stateFile }) => {
@@ -118,12 +186,18 @@ testFile('a node leaves alone a file that is not its state', async ({ restart, s
 testFile('a node does not start without a file that it can write', async (context) => {
   const { restart, serve, folder, stateFile } = context;
   for (const path of [folder, join(folder, 'absent', 'a.state'), join(folder, 'absent/')])
-    assert.match((await errorOf(restart({ stateFile: path }))).message, 'cannot be used');
+    assert.match(
+      (await errorOf(restart({ stateFile: path, isNew: true }))).message,
+      'cannot be used',
+    );
   await restart();
   mkdirSync(`${stateFile}.a.tmp`);
   for (const starting of [restart, () => serve('a', { stateFile })])
     assert.match((await errorOf(starting())).message, 'cannot be written');
-  assert.match((await errorOf(restart({ storage: createStorage() }))).message, 'remove one');
+  assert.match(
+    (await errorOf(restart({ storage: createStorage(), isNew: true }))).message,
+    'remove one',
+  );
   const options = { name: 'a', neighbors: ['b=http://b'], stateFile };
   assert.match((await errorOf(createService(options, WEB_PLATFORM))).message, 'this runtime');
 });

@@ -126,7 +126,7 @@ testCluster('a write needs an open node that has a period', async ({ embed }) =>
 });
 
 testCluster('a node without neighbors counts its turns', async ({ embed }) => {
-  const alone = await embed('a', { join: ['a'] });
+  const alone = await embed('a', { join: ['a'], isNew: true });
   for (let turn = 0; turn < 3; turn++) await alone.gossip();
   assert.is((await callJson(alone, 'v1.NodeService/InspectNode')).node.turns, 3);
 });

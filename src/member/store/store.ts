@@ -34,6 +34,10 @@ export interface Store {
   readonly slots: ReadonlyMap<string, Slot>;
   position(): number;
   hash(): number;
+  /** Whether it holds a user's write, which may be a tombstone. */
+  hasEntries(): boolean;
+  /** Returns the origins of its writes. */
+  origins(): number[];
   /** Writes a value, or without one, a tombstone. */
   write(key: string, value?: string): void;
   merge(writes: readonly Write[], source?: Sender): void;
@@ -77,6 +81,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
   let seq = 0;
   let high = 0;
   let low = 0;
+  let hasEntries = false;
 
   /** Adds a write to the hash and to the count of its origin, or with -1, removes it. */
   function tally(write: Write, step: 1 | -1): void {
@@ -99,6 +104,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
       tally(replaced.write, -1);
       places.get(key)!.slot = null;
     }
+    hasEntries ||= !key.startsWith(MEMBER_PREFIX);
     slots.set(key, slot);
     places.set(key, place);
     log.push(place);
@@ -156,6 +162,8 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     read,
     position: () => position,
     hash: () => (high >>> 11) * 2 ** 32 + (low >>> 0),
+    hasEntries: () => hasEntries,
+    origins: () => [...origins.keys()],
     subscribe: (listener) => void listeners.push(listener),
     write(key, value) {
       const clock = Math.min(Date.now() * 1000, MAX_CLOCK);

@@ -8,6 +8,7 @@ const startPod = (network, index, more = {}) =>
     host: `web-${index}.web`,
     neighbors: [`web-${1 - index}.web:90`],
     advertise: `web-${index}.web:90`,
+    wasReady: true,
     ...more,
   });
 
@@ -66,9 +67,14 @@ test('a node with another name may follow one that has left such an address', ()
 
 test('nothing passes to or from another node at the address of a named neighbor', () =>
   withNetwork(async (network) => {
-    const a = await network.start('a', { neighbors: ['b=there:90'], value: 50 });
+    const a = await network.start('a', { neighbors: ['b=there:90'], value: 50, wasReady: true });
     await network.pass(3000);
-    const other = await network.start('other', { host: 'there', neighbors: ['c'], value: -7 });
+    const other = await network.start('other', {
+      host: 'there',
+      neighbors: ['c'],
+      value: -7,
+      wasReady: true,
+    });
     await a.put('mine', 'v');
     await other.put('theirs', 'v');
     await network.pass(20_000);

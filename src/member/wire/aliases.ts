@@ -23,9 +23,10 @@ export function createAliases(neighbors: readonly Neighbor[]): Aliases {
       ownNames.set(neighbor, ownName);
       return true;
     },
-    apply({ sender, note }) {
+    apply(opened) {
+      const { sender } = opened;
       const [name] = ownNames.entries().find(([, ownName]) => ownName === sender.name) ?? [];
-      return { sender: name ? { ...sender, name, ownName: sender.name } : sender, note };
+      return name ? { ...opened, sender: { ...sender, name, ownName: sender.name } } : opened;
     },
   };
 }

@@ -1,5 +1,5 @@
-import { createDecipheriv, hkdfSync } from 'node:crypto';
-import { fromBinary } from '@bufbuild/protobuf';
+import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
+import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NoteSchema } from '../../base/gen/gossip/v1/note_pb.ts';
@@ -31,7 +31,8 @@ test('a request has the format that note.proto describes', () => {
     cipher.setAAD(Buffer.from('\0b'));
     cipher.setAuthTag(bytes.subarray(-16));
     const plain = Buffer.concat([cipher.update(bytes.subarray(18, -16)), cipher.final()]);
-    assert.is(fromBinary(NoteSchema, plain).writes[0].value, 'v');
+    assert.equal([...plain.subarray(0, 2)], [0, 1]);
+    assert.is(fromBinary(NoteSchema, plain.subarray(2)).writes[0].value, 'v');
   }
 });
 
@@ -56,6 +57,35 @@ testCluster('strangers, other tokens and altered messages change nothing', async
   assert.equal(stateOf(a), [3, 'v']);
 });
 
+/** Seals any text as b, as note.proto describes. */
+function sealText(text, request) {
+  const header = Buffer.alloc(18, 7);
+  const key = hkdfSync('sha256', PEER_TOKEN, header.subarray(0, 12), 'gossip.v1.Note', 32);
+  const cipher = createCipheriv('chacha20-poly1305', Buffer.from(key), header.subarray(6));
+  const answered = Buffer.from(request?.sealed ?? '', 'base64').subarray(0, 18);
+  cipher.setAAD(Buffer.concat([Buffer.of(request ? 1 : 0), answered, Buffer.from('b')]));
+  const parts = [header, cipher.update(text), cipher.final(), cipher.getAuthTag()];
+  return { name: 'b', sealed: Buffer.concat(parts).toString('base64') };
+}
+
+for (const [protocol, preamble] of [
+  [0, []],
+  [2, [0, 2]],
+]) {
+  testCluster(`protocol ${protocol} is refused by name, in both directions`, async (cluster) => {
+    const text = Buffer.of(...preamble, ...toBinary(NoteSchema, create(NoteSchema, NOTE)));
+    const exchange = async (_, request) => ({ kind: 'reply', message: sealText(text, request) });
+    const a = await cluster.embed('a', { transport: { ...createMemoryTransport(), exchange } });
+    const mismatch = `it speaks protocol ${protocol}, but this node speaks protocol 1`;
+    await send(a, sealText(text));
+    assert.match(cluster.logOf('a'), `refused a message: ${mismatch}`);
+    await a.gossip();
+    assert.match((await callJson(a, 'v1.NodeService/InspectNode')).node.problem, mismatch);
+    assert.match(await (await a.fetch(new Request('http://a/readyz'))).text(), mismatch);
+    assert.equal(stateOf(a), [50, undefined]);
+  });
+}
+
 testCluster('a note with an invalid number changes nothing', async ({ embed }) => {
   const a = await embed('a');
   const b = sealAs('b');
@@ -63,7 +93,7 @@ testCluster('a note with an invalid number changes nothing', async ({ embed }) =
     for (const fields of [
       ...['stamp', 'origin', 'seq'].map((field) => ({ writes: [{ ...WRITE, [field]: number }] })),
       ...['origin', 'seq'].map((field) => ({ heads: [{ [field]: number }] })),
-      ...['position', 'through'].map((field) => ({ [field]: number })),
+      ...['position', 'through', 'unsaved'].map((field) => ({ [field]: number })),
       { repair: { after: number } },
     ])
       assert.is((await send(a, b.seal({ ...NOTE, ...fields }))).code, 'unauthenticated');

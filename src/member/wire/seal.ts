@@ -10,6 +10,10 @@ import { isName } from '../../base/schema/index.ts';
 import { toBase64 } from '../../base/text/base64.ts';
 import { isSealedMessage, type SealedMessage } from '../../transport/transport.ts';
 
+/** Raise it when nodes with the last number would misunderstand a note. */
+export const NOTE_PROTOCOL = 1;
+/** No protobuf message begins with 0, so a node from before the numbers takes nothing from such a text. */
+const PREAMBLE = Uint8Array.of(0, NOTE_PROTOCOL);
 const START_BYTES = 12;
 /** The start, and a counter of 48 bits. Unlike random nonces, a counter does not limit a key to 2^32 messages. */
 const HEADER_BYTES = 18;
@@ -36,6 +40,8 @@ export interface Sender {
 /** An authenticated note. */
 export interface Opened {
   readonly sender: Sender;
+  readonly protocol: number;
+  /** Empty unless the protocol is this node's. */
   readonly note: Note;
 }
 
@@ -71,7 +77,7 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
       if (keys.size === MAX_KEYS) keys.clear();
       // A slice of the text would keep all of it in memory.
       if (known === undefined) keys.set(toBase64(theirs), key);
-      return { sender: { name, origin: toOrigin(theirs) }, note: fromBinary(NoteSchema, plain) };
+      return { sender: { name, origin: toOrigin(theirs) }, ...readText(plain) };
     }
     throw new Error('no token opens the message');
   }
@@ -84,7 +90,9 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
       new DataView(header.buffer).setBigUint64(HEADER_BYTES - 8, BigInt(++counter));
       header.set(start);
       const plain = toBinary(NoteSchema, create(NoteSchema, note));
-      const text = createCipher(ownKey, header, name, request).encrypt(plain);
+      const text = createCipher(ownKey, header, name, request).encrypt(
+        concatBytes(PREAMBLE, plain),
+      );
       return { name, sealed: toBase64(concatBytes(header, text)) };
     },
     open(message, request) {
@@ -94,6 +102,12 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
       return opened && isValid(opened.note) ? opened : null;
     },
   };
+}
+
+function readText(text: Uint8Array): Omit<Opened, 'sender'> {
+  const protocol = text.length >= PREAMBLE.length && text[0] === 0 ? text[1] : 0;
+  if (protocol !== NOTE_PROTOCOL) return { protocol, note: create(NoteSchema) };
+  return { protocol, note: fromBinary(NoteSchema, text.subarray(PREAMBLE.length)) };
 }
 
 function deriveKey(token: string, start: Uint8Array): Uint8Array {
@@ -119,10 +133,10 @@ function attempt<Result>(work: () => Result): Result | null {
 }
 
 /** A number such as NaN would break the order of writes, or the saved state. */
-function isValid({ writes, heads, repair, position, through }: Note): boolean {
+function isValid({ writes, heads, repair, position, through, unsaved }: Note): boolean {
   const isCount = (number: number) => Number.isSafeInteger(number) && number >= 0;
   return (
-    [position, through, repair?.after ?? 0].every(isCount) &&
+    [position, through, unsaved, repair?.after ?? 0].every(isCount) &&
     heads.every(({ origin, seq }) => isCount(origin) && isCount(seq)) &&
     writes.every(({ stamp, origin, seq }) => isCount(stamp) && isCount(origin) && isCount(seq))
   );

@@ -1,5 +1,7 @@
 /** Sealed requests and their replies. It checks who is at the other end, and merges the writes that any note brings. */
+import { throttleLog } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
+import { locate } from '../../transport/names.ts';
 import {
   adviseOnToken,
   deliver,
@@ -8,11 +10,12 @@ import {
   refuse,
   type SealedMessage,
 } from '../../transport/transport.ts';
+import type { Identity } from '../identity.ts';
 import type { Peer } from '../peer.ts';
 import type { MemberSettings } from '../settings.ts';
 import type { Store } from '../store/store.ts';
 import { createAliases } from './aliases.ts';
-import type { NoteInit, Opened, Seal, Sender } from './seal.ts';
+import { NOTE_PROTOCOL, type NoteInit, type Opened, type Seal, type Sender } from './seal.ts';
 
 export interface Reply extends Opened {
   readonly peer: Peer;
@@ -32,30 +35,30 @@ export interface Wire {
   lastReply(peer: Peer): { readonly origin: number; readonly isLeaving: boolean } | undefined;
   /** Adds a listener for each reply of the right node. */
   onReply(listener: (reply: Reply) => void): void;
-  /** Adds a listener for each request to a node that is up, but has another token. */
-  onRefusal(listener: () => void): void;
+}
+
+interface WireParts {
+  readonly seal: Seal;
+  readonly transport: PeerTransport;
+  readonly store: Store;
+  readonly identity: Identity;
+  readonly stopping: AbortSignal;
 }
 
 export function createWire(
-  seal: Seal,
-  transport: PeerTransport,
-  store: Store,
-  stopping: AbortSignal,
+  { seal, transport, store, identity, stopping }: WireParts,
   settings: MemberSettings,
 ): Wire {
   const { neighbors, advertise, nameOption } = settings;
   const aliases = createAliases(neighbors);
   const lastReplies = new WeakMap<Peer, ReturnType<Wire['lastReply']>>();
   const replyListeners: ((reply: Reply) => void)[] = [];
-  const refusalListeners: (() => void)[] = [];
+  const listed = new Set(neighbors.map(({ name }) => name));
+  const logThrottled = throttleLog(settings.log);
 
-  function describeLeave(receiver: string): NoteInit {
-    if (!stopping.aborted) return {};
-    return { leaving: true, callsBack: neighbors.some(({ name }) => name === receiver) };
-  }
-
-  function reportRefusal(): void {
-    for (const listener of refusalListeners) listener();
+  function describeSender(receiver: string): NoteInit {
+    if (!stopping.aborted) return identity.describe();
+    return { ...identity.describe(), leaving: true, callsBack: listed.has(receiver) };
   }
 
   function findMistake(peer: Peer, { name, origin }: Sender): string | null {
@@ -67,23 +70,28 @@ export function createWire(
   }
 
   const send: Wire['send'] = async (peer, fields, signal) => {
+    const conflict = identity.conflict();
+    if (conflict !== null) return refuse(conflict);
     const to = peer.isSeed || aliases.has(peer.name) ? '' : peer.name;
-    const request = seal.seal({ ...fields, to, hash: store.hash(), ...describeLeave(peer.name) });
+    const toSeed = peer.isSeed || listed.has(peer.name);
+    const own = describeSender(peer.name);
+    const request = seal.seal({ ...fields, ...own, to, toSeed, hash: store.hash() });
     const sent = await deliver(transport, peer.name, request, signal, peer.address ?? undefined);
-    if (sent.kind === 'unreachable' && sent.isRefused) reportRefusal();
     if (sent.kind !== 'reply') return sent;
     const opened = signal.aborted ? null : seal.open(sent.message, request);
     if (opened === null) {
-      reportRefusal();
       const reason = `its answer was not sealed with the token (${adviseOnToken(nameOption)})`;
-      return { kind: 'lost', reason };
+      return { kind: 'lost', reason, isRefused: true };
     }
-    const { sender, note } = opened;
+    const { sender, protocol, note } = opened;
+    if (protocol !== NOTE_PROTOCOL) return refuse(describeMismatch(protocol));
     lastReplies.set(peer, { origin: sender.origin, isLeaving: note.leaving });
     const mistake = findMistake(peer, sender);
     if (mistake !== null) return refuse(mistake);
     // It has ignored a request for another name.
     if (to !== '' && to !== sender.name) return send(peer, fields, signal);
+    const rejection = identity.accept(opened, toSeed ? locate(peer) : undefined);
+    if (rejection !== null) return refuse(rejection);
     const reply = aliases.apply(opened);
     store.merge(note.writes, reply.sender);
     const hasCaughtUp = note.hash === store.hash() || note.through === note.position;
@@ -102,16 +110,24 @@ export function createWire(
       const opened = seal.open(message);
       if (opened === null) return null;
       const request = aliases.apply(opened);
-      const { sender, note } = request;
+      const { sender, protocol, note } = request;
       const reply = (fields: NoteInit) =>
-        seal.seal({ ...fields, ...describeLeave(sender.name) }, message as SealedMessage);
+        seal.seal({ ...fields, ...describeSender(sender.name) }, message as SealedMessage);
+      if (protocol !== NOTE_PROTOCOL) {
+        logThrottled(`refused a message: ${describeMismatch(protocol)}`, { partner: sender.name });
+        return reply({});
+      }
       // An empty reply shows the caller who is here.
       if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
+      if (!identity.admit(request)) return reply({ foreign: true });
       store.merge(note.writes, sender);
       return reply({ ...respond(request), hash: store.hash() });
     },
     lastReply: (peer) => lastReplies.get(peer),
     onReply: (listener) => void replyListeners.push(listener),
-    onRefusal: (listener) => void refusalListeners.push(listener),
   };
+}
+
+function describeMismatch(protocol: number): string {
+  return `it speaks protocol ${protocol}, but this node speaks protocol ${NOTE_PROTOCOL}: stop all nodes, and start them with the same release`;
 }

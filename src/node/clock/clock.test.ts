@@ -61,10 +61,11 @@ test('a frozen neighbor has one open exchange, and costs only the turns that pic
   const frozen = await start(freeze);
   await healthy.takeTurns(100);
   await frozen.takeTurns(100);
-  assert.equal(frozen.calls, { up: healthy.calls.up, down: 1 });
+  // The search for a ready neighbor makes one more.
+  assert.equal(frozen.calls, { up: healthy.calls.up, down: 2 });
   assert.match(
     await scrape(frozen.node),
-    `outcome="unreachable",node="a"} ${healthy.calls.down - 1}`,
+    `outcome="unreachable",node="a"} ${healthy.calls.down - 2}`,
   );
   await frozen.node.close();
 });
@@ -268,7 +269,7 @@ timedTest('a timer takes the turns, saves what they bring, and ends with close',
   const other = await start(() => reply('down', 0), { period: '50ms', onChange: later.resolve });
   await later.promise;
   await other.node.close();
-  assert.is(calls.up + calls.down, turns + 4, 'one for each turn, and two for each goodbye');
+  assert.is(calls.up + calls.down, turns + 6, 'for each neighbor, also a search and two to leave');
 });
 
 for (const [name, platform, toAddress] of [

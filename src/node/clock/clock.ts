@@ -21,7 +21,8 @@ export function createClock(
   const period = parsePeriod(settings.period!);
   const choice = createChoice(parts, needsMeasures);
   const storage = parts.storage && toMemberStorage(parts.storage, node);
-  const member = createMember({ transport, resolveSeed, choice, payload: node, storage }, settings);
+  const surroundings = { transport, resolveSeed, choice, storage, period: period ?? undefined };
+  const member = createMember({ ...surroundings, payload: node }, settings);
   const turns = { taken: 0, missed: 0 };
   let stopTicker: (() => void) | undefined;
 

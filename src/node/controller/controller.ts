@@ -8,10 +8,10 @@ export interface NodeController extends Turns, Pick<TurnParts, 'node' | 'stoppin
   /** Keeps an int32 if it is smaller, and returns the value afterward. Throws `unavailable` if the node is stopping. */
   offer(value: number): number;
   readonly hasStorage: boolean;
-  /** Whether the latest save has failed, or is overdue. */
-  cannotSave(): boolean;
-  /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
-  save(): Promise<boolean>;
+  /** Returns why the latest save has failed or is overdue, or null. */
+  findFault(): string | null;
+  /** Saves the current state, if the node has a storage. Resolves to why that has failed, or to null. */
+  save(): Promise<string | null>;
 }
 
 export function createNodeController(
@@ -29,8 +29,8 @@ export function createNodeController(
     startedAt: node.changedAt(),
     stopping: stopping.signal,
     hasStorage: saver !== undefined,
-    cannotSave: () => saver?.isFailing() ?? false,
-    save: () => saver?.save() ?? Promise.resolve(true),
+    findFault: () => saver?.findProblem() ?? null,
+    save: async () => (saver === undefined || (await saver.save()) ? null : saver.findProblem()),
     problem: () => node.failure() || turns.problem(),
     offer(value) {
       throwIfStopping(stopping.signal);

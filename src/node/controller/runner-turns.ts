@@ -113,6 +113,8 @@ export function createRunnerTurns(parts: TurnParts): Turns {
     problem: () => problem,
     lastPartner: () => lastPartner,
     checkReadiness: async () => null,
+    waitToRead: () => undefined,
+    waitToWrite: () => undefined,
     gossip: (isAbandoned) => enqueue(exchange, isAbandoned),
     reset: (isAbandoned) => beginRun(() => node.reset(), isAbandoned),
     configure: (simulation, isAbandoned) => beginRun(() => node.configure(simulation), isAbandoned),

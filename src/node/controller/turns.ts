@@ -11,7 +11,16 @@ import type { NodeSettings } from '../settings.ts';
 /** Whether the caller has left, or its deadline has passed. */
 export type IsAbandoned = () => boolean;
 
-type Shared = 'entries' | 'counters' | 'failures' | 'saver' | 'checkReadiness' | 'start' | 'stop';
+type Shared =
+  | 'entries'
+  | 'counters'
+  | 'failures'
+  | 'saver'
+  | 'checkReadiness'
+  | 'waitToRead'
+  | 'waitToWrite'
+  | 'start'
+  | 'stop';
 
 /**
  * All that depends on who starts a node's turns: a runner (runner-turns.ts), or its own clock (../clock/clock.ts).

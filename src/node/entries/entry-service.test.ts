@@ -4,6 +4,12 @@ import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
+import {
+  Health,
+  HealthCheckResponse_ServingStatus as Status,
+} from '../../base/gen/grpc/health/v1/health_pb.ts';
+import { withNetwork } from '../../member/network.fixture.ts';
+import { freePort } from '../../server/free-port.fixture.ts';
 import { callJson, errorOf, LARGEST, testCluster } from '../cluster.fixture.ts';
 
 const OWNER = { 'gossip-token': 'secret' };
@@ -216,5 +222,53 @@ testCluster('a node without a period says that it has no entries', async ({ serv
   assert.match(message, 'start a with period');
   assert.is((await errorOf(watch(overGrpc(node))())).code, Code.FailedPrecondition);
 });
+
+testCluster('calls wait until an empty node has caught up', async ({ serve }) => {
+  const peerPort = await freePort();
+  const a = await serve('a', { neighbors: [`b=127.0.0.1:${peerPort}`], isNew: true });
+  const health = createClient(Health, createGrpcTransport({ baseUrl: urlOf(a) }));
+  const service = EntryService.typeName;
+  const statuses = health.watch({ service })[Symbol.asyncIterator]();
+  assert.is((await statuses.next()).value.status, Status.NOT_SERVING);
+  assert.is((await health.check({ service })).status, Status.NOT_SERVING);
+  assert.is((await health.check({})).status, Status.SERVING);
+  const next = watch(overGrpc(a));
+  const answers = Promise.all([call(a, 'Get', { key: 'k' }), call(a, 'List'), next()]);
+  const abandoned = overGrpc(a).put({ key: 'late', value: 'v' }, { timeoutMs: 100 });
+  assert.is((await errorOf(abandoned)).code, Code.DeadlineExceeded);
+
+  const options = { join: [`127.0.0.1:${peerPort}`], neighbors: undefined, period: '10ms' };
+  const b = await serve('b', { ...options, peerPort, isNew: true });
+  b.controller.entries.put('k', 'v');
+  b.controller.start();
+  const entry = { key: 'k', value: 'v' };
+  assert.equal(await answers, [entry, { entries: [entry] }, ['k', 'v']]);
+  assert.is(await next(), 'synced');
+  assert.is((await statuses.next()).value.status, Status.SERVING);
+  assert.is((await call(a, 'Get', { key: 'late' })).code, 'not_found');
+  await a.stop(0);
+});
+
+test('or else they fail with the reason', () =>
+  withNetwork(async (network) => {
+    const a = await network.start('a', { join: ['typo'], token: 'secret' });
+    const client = overHandler(a);
+    const key = 'k';
+    const errors = Promise.all(
+      [
+        client.put({ key, value: 'v' }),
+        client.delete({ key }),
+        client.get({ key }),
+        client.list({}),
+        client.inspectEntry({ key }),
+        watch(client)(),
+      ].map(errorOf),
+    );
+    for (let second = 0; second < 9; second++) await network.pass(1000);
+    for (const { code, rawMessage } of await errors) {
+      assert.is(code, Code.Unavailable);
+      assert.match(rawMessage, 'the node is not ready: no seed in join answers: typo:50052');
+    }
+  }));
 
 test.run();

@@ -4,36 +4,48 @@ import { quoted } from '../../base/text/index.ts';
 import { type Entries, MAX_STORE_BYTES } from '../../member/store/entries.ts';
 import type { Slot } from '../../member/store/store.ts';
 import type { NodeController } from '../controller/controller.ts';
-import { withStatus } from '../steps/statuses.ts';
+import { throwAsStatus, withStatus } from '../steps/statuses.ts';
 
 const MAX_PAGE_SIZE = 1000;
 /** gRPC clients accept 4 MiB by default. */
 const MAX_PAGE_BYTES = 1024 * 1024;
 
-/** Returns the handlers for a node. They fail with `failed_precondition` if it has no period. */
+/** Returns the handlers for a node. They wait until it is ready, and fail with `failed_precondition` if it has no period. */
 export function implementEntryService({
   entries,
   stopping,
+  waitToRead,
+  waitToWrite,
 }: NodeController): ServiceImpl<typeof EntryService> {
+  async function read<Result>(look: () => Result): Promise<Result> {
+    await waitToRead()?.catch(throwAsStatus);
+    return withStatus(look);
+  }
+
+  async function write(apply: () => void, signal: AbortSignal): Promise<object> {
+    await waitToWrite()?.catch(throwAsStatus);
+    // A caller that gave up during the wait may have written a newer value since.
+    signal.throwIfAborted();
+    withStatus(apply);
+    return {};
+  }
+
   return {
-    put({ key, value }) {
-      withStatus(() => entries.put(key, value!));
-      return {};
-    },
-    delete({ key }) {
-      withStatus(() => entries.delete(key));
-      return {};
-    },
-    get({ key }) {
-      const value = withStatus(() => entries.find(key))?.write.value;
+    put: ({ key, value }, { signal }) => write(() => entries.put(key, value!), signal),
+    delete: ({ key }, { signal }) => write(() => entries.delete(key), signal),
+    async get({ key }) {
+      const value = (await read(() => entries.find(key)))?.write.value;
       if (value !== undefined) return { key, value };
       throw new ConnectError(`this node has no entry ${quoted(key)}`, Code.NotFound);
     },
     list: ({ prefix, pageSize, pageToken }) =>
-      withStatus(() => takePage(entries.list(prefix, pageToken), pageSize)),
-    watch: ({ prefix }, { signal }) => watch(entries, prefix, signal, stopping),
-    inspectEntry({ key }) {
-      const slot = withStatus(() => entries.find(key));
+      read(() => takePage(entries.list(prefix, pageToken), pageSize)),
+    async *watch({ prefix }, { signal }) {
+      await waitToRead()?.catch(throwAsStatus);
+      yield* watch(entries, prefix, signal, stopping);
+    },
+    async inspectEntry({ key }) {
+      const slot = await read(() => entries.find(key));
       return { stamp: slot?.write.stamp, arrivedAtMs: slot?.arrivedAt };
     },
   };

@@ -3,16 +3,17 @@ import type * as z from 'zod';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { Log } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
-import { formatState, parseSaved, type Saved } from '../../member/saved/format.ts';
+import { formatState, parseSaved, type SavedMember } from '../../member/saved/format.ts';
 import type { MemberStorage } from '../../member/saved/journal.ts';
 import { createSaver, type NodeStorage, type Saver } from '../../member/saved/saver.ts';
+import { namePlace } from '../../member/settings.ts';
 import type { GossipNode } from '../node.ts';
 import { createRow } from '../picker.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeWeights } from '../weights.ts';
 import { SAVED_NODE, type SavedState, toSavedState } from './format.ts';
 
-type SavedNode = Saved<z.output<typeof SAVED_NODE>>;
+type SavedNode = z.output<typeof SAVED_NODE> & SavedMember;
 
 interface Restored {
   /** The state to continue from, if its settings are the same. */
@@ -48,7 +49,7 @@ export async function openNodeStorage(
     text,
     restored,
     value,
-    entries: saved?.entries,
+    saved: saved && { entries: saved.entries, cluster: saved.cluster, sum: saved.sum },
     // The first save of a file shows whether it can be written.
     isCurrent: restored !== undefined && stateFile === undefined,
     toFields: (state) => ({ ...owner, ...toSavedState(state) }),
@@ -57,19 +58,19 @@ export async function openNodeStorage(
 
 /** It leaves the loaded text behind, which can be large. */
 export function toMemberStorage(storage: OpenedStorage, node: GossipNode): MemberStorage {
-  const { medium, entries, isCurrent, toFields } = storage;
+  const { medium, saved, isCurrent, toFields } = storage;
   const readOwner = () => toFields({ node: node.snapshot(), problem: node.failure() });
-  return { medium, entries, isCurrent, readOwner };
+  return { medium, saved, isCurrent, readOwner };
 }
 
 /** Returns the saver of a node under a runner, which replaces the text after any change. */
 export function createRunSaver(storage: OpenedStorage, read: () => SavedState, log: Log): Saver {
-  const { medium, entries, toFields } = storage;
+  const { medium, saved = {}, toFields } = storage;
   /** What the medium holds, if that is known. */
   let stored = storage.text;
 
   async function write(): Promise<void> {
-    const text = formatState(toFields(read()), entries);
+    const { text } = formatState(toFields(read()), saved);
     if (text === stored) return;
     stored = null;
     await medium.save(text);
@@ -163,10 +164,6 @@ function checkState(saved: SavedNode, settings: NodeSettings, weights: NodeWeigh
       `the strategy ${weights.algorithm} kept Infinity or NaN, which an older release saved as null, so the state in ${namePlace(settings)} cannot be restored: replace each null in "learned" with "Infinity", "-Infinity" or "NaN", or delete the text to start over`,
     );
   return { node, problem } as SavedState;
-}
-
-function namePlace({ stateFile, nameOption }: NodeSettings): string {
-  return stateFile === undefined ? 'storage' : `${nameOption('stateFile')} ${stateFile}`;
 }
 
 function createInvalidError(settings: NodeSettings): GossipError {

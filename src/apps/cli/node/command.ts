@@ -177,7 +177,7 @@ async function serve(
 }
 
 async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
-  const { readProgramOptions, serveNodes } = await import('../../../node/index.ts');
+  const { readServeOptions, serveNodes } = await import('../../../node/index.ts');
   const { readServerCredentials } = await import('../../../server/tls/read-credentials.ts');
   const credentials = await keepRenewed(await readServerCredentials(flags), flags);
   const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
@@ -186,7 +186,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 
   function toOptions(variables: NodeJS.ProcessEnv): ServeOptions {
     const all = flags.insecure ? { ...variables, PEER_INSECURE: 'True' } : variables;
-    const options = readProgramOptions(all, ignored);
+    const options = readServeOptions(all, ignored);
     const nameOption = (name: string): string => {
       const row = NODE_FLAGS.find(({ option }) => option === name);
       return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);

@@ -12,6 +12,8 @@ export function followParent(
   start: (nodes: readonly NodeJS.ProcessEnv[]) => Promise<ServedNodes>,
 ): Omit<ServedNodes, 'nodes'> {
   const { GOSSIP_TOKEN, REQUIRE_TOKEN } = process.env;
+  // These nodes end with the command that started them, and must leave no files.
+  const fixed = { GOSSIP_TOKEN, REQUIRE_TOKEN, STATE_FILE: 'none' };
   const stopped = Promise.withResolvers<unknown>();
   let current: ServedNodes | undefined;
 
@@ -20,8 +22,7 @@ export function followParent(
       const nodes: NodeJS.ProcessEnv[] = JSON.parse(line);
       await current?.stop(0);
       current = undefined;
-      if (nodes.length > 0)
-        current = await start(nodes.map((node) => ({ ...node, GOSSIP_TOKEN, REQUIRE_TOKEN })));
+      if (nodes.length > 0) current = await start(nodes.map((node) => ({ ...node, ...fixed })));
       for (const node of current?.nodes ?? []) reportStop(node);
       current?.stopped.then(stopped.resolve, stopped.reject);
       console.log(JSON.stringify({ port: current?.port ?? 0 }));

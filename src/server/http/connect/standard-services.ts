@@ -19,25 +19,30 @@ import {
   type ServerReflectionRequest,
 } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 
+/** How often `Watch` looks at a status, in milliseconds. */
+const WATCH_INTERVAL = 250;
+
+type IsServing = (service: string) => Promise<boolean>;
+
 /**
  * Registers health and reflection for the services that the router has, so call it last.
  *
  * @param stopping aborted when the services are no longer SERVING
- * @param hasFault whether they are NOT_SERVING for the moment. `Watch` does not follow it
+ * @param isServing resolves to whether a service is SERVING for the moment. The empty name stands for the process
  */
 export function standardServices(
   router: ConnectRouter,
   stopping: AbortSignal,
-  hasFault = (): boolean => false,
+  isServing: IsServing = async () => true,
 ): void {
   const services = [...router.handlers.map(({ service }) => service), Health, ServerReflection];
   reflectionService(router, [...new Set(services.map(({ file }) => file))]);
   const names = router.handlers.map(({ service }) => service.typeName);
-  healthService(router, [...names, Health.typeName], stopping, hasFault);
+  healthService(router, [...names, Health.typeName], stopping, isServing);
 }
 
 /**
- * Registers the service grpc.health.v1.Health. The process and all of the services have the same status.
+ * Registers the service grpc.health.v1.Health.
  *
  * @param services the fully qualified names of the services
  */
@@ -45,24 +50,43 @@ function healthService(
   router: ConnectRouter,
   services: readonly string[],
   stopping: AbortSignal,
-  hasFault: () => boolean,
+  isServing: IsServing,
 ): void {
-  const isKnown = (service: string) => service === '' || services.includes(service);
-  const now = () => ({
-    status: stopping.aborted || hasFault() ? Status.NOT_SERVING : Status.SERVING,
-  });
+  async function findStatus(service: string): Promise<Status> {
+    if (service !== '' && !services.includes(service)) return Status.SERVICE_UNKNOWN;
+    return (await isServing(service)) && !stopping.aborted ? Status.SERVING : Status.NOT_SERVING;
+  }
+
   router.service(Health, {
-    check({ service }) {
-      if (isKnown(service)) return now();
+    async check({ service }) {
+      const status = await findStatus(service);
+      if (status !== Status.SERVICE_UNKNOWN) return { status };
       throw new ConnectError(`there is no service ${service.slice(0, 200)}`, Code.NotFound);
     },
     async *watch({ service }, { signal }) {
-      yield isKnown(service) ? now() : { status: Status.SERVICE_UNKNOWN };
       const ended = AbortSignal.any([stopping, signal]);
-      if (!ended.aborted) await new Promise((resolve) => ended.addEventListener('abort', resolve));
-      signal.throwIfAborted();
-      if (isKnown(service)) yield now();
+      for (let sent: Status | undefined; ; await sleep(WATCH_INTERVAL, ended)) {
+        signal.throwIfAborted();
+        const isLast = stopping.aborted;
+        const status = await findStatus(service);
+        if (status !== sent) yield { status };
+        if (isLast) return;
+        sent = status;
+      }
     },
+  });
+}
+
+/** Ends early if the signal aborts. Edge runtimes lack node:timers. */
+function sleep(delay: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(wake, signal.aborted ? 0 : delay);
+    signal.addEventListener('abort', wake);
+    function wake(): void {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', wake);
+      resolve();
+    }
   });
 }
 

@@ -1,9 +1,12 @@
 // What nodes that have a period say to each other. Doubles hold integers below 2^53.
 //
 // A note travels sealed, as the base64 of: 12 random bytes that identify the sender's start, a counter of 6 bytes, and
-// the note in ChaCha20-Poly1305. The key is HKDF-SHA-256 of the peer token, with the start as salt and
+// a text in ChaCha20-Poly1305. The key is HKDF-SHA-256 of the peer token, with the start as salt and
 // "gossip.v1.Note" as info. The nonce is the last 12 of the first 18 bytes. The associated data of a request is the
 // byte 0 and the sender's name; that of a reply is the byte 1, the first 18 bytes of the request, and the sender's name.
+//
+// The text is the byte 0, a byte with the number of the protocol, and the note. This is protocol 1, and a text without
+// the first byte has protocol 0. A node ignores a request of another protocol, and replies with an empty note.
 //
 // An origin is the first 53 bits of a start. A position counts the changes of a node's entries since its start.
 
@@ -19,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/note.proto.
  */
 export const file_gossip_v1_note: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIrUCCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIQCghwb3NpdGlvbhgKIAEoARIPCgd0aHJvdWdoGAsgASgBEhMKC2NhdGNoaW5nX3VwGAwgASgIEhIKCmNhbGxzX2JhY2sYDSABKAgSEAoIc3RhcnRpbmcYDiABKAhCCAoGX3ZhbHVlIkwKBlJlcGFpchIOCgZvcmlnaW4YASABKAESDQoFYWZ0ZXIYAiABKAESEQoJbWF4X2J5dGVzGAMgASgNEhAKCGNvbXBsZXRlGAQgASgIIiMKBEhlYWQSDgoGb3JpZ2luGAEgASgBEgsKA3NlcRgCIAEoASJeCgVXcml0ZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARINCgVzdGFtcBgDIAEoARIOCgZvcmlnaW4YBCABKAESCwoDc2VxGAUgASgBQggKBl92YWx1ZWIGcHJvdG8z");
+  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIrQDCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEhIKCmlkZW50aXRpZXMYDyADKAcSDgoGbW92aW5nGBAgASgIEg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIPCgd0b19zZWVkGBEgASgIEhAKCHBvc2l0aW9uGAogASgBEg8KB3Rocm91Z2gYCyABKAESEwoLY2F0Y2hpbmdfdXAYDCABKAgSEgoKY2FsbHNfYmFjaxgNIAEoCBIQCghzdGFydGluZxgOIAEoCBITCgtoYXNfZW50cmllcxgSIAEoCBIRCglyZWNlaXZpbmcYEyABKAgSDwoHZm9yZWlnbhgUIAEoCBIPCgd1bnNhdmVkGBUgASgBQggKBl92YWx1ZSJMCgZSZXBhaXISDgoGb3JpZ2luGAEgASgBEg0KBWFmdGVyGAIgASgBEhEKCW1heF9ieXRlcxgDIAEoDRIQCghjb21wbGV0ZRgEIAEoCCIjCgRIZWFkEg4KBm9yaWdpbhgBIAEoARILCgNzZXEYAiABKAEiXgoFV3JpdGUSCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESDQoFc3RhbXAYAyABKAESDgoGb3JpZ2luGAQgASgBEgsKA3NlcRgFIAEoAUIICgZfdmFsdWViBnByb3RvMw");
 
 /**
  * A request or its reply. All that it claims stays true, so it may be lost, late or repeated.
@@ -70,6 +73,20 @@ export type Note = Message<"gossip.v1.Note"> & {
   leaving: boolean;
 
   /**
+   * The identities of the sender's cluster. Empty until it has founded or joined one.
+   *
+   * @generated from field: repeated fixed32 identities = 15;
+   */
+  identities: number[];
+
+  /**
+   * Whether the sender has saved entries from other seeds, so that its cluster must not merge with another one.
+   *
+   * @generated from field: bool moving = 16;
+   */
+  moving: boolean;
+
+  /**
    * In a request of a graph: the sender as the receiver would list it among its neighbors.
    *
    * @generated from field: string contact = 7;
@@ -89,6 +106,13 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: gossip.v1.Repair repair = 9;
    */
   repair?: Repair | undefined;
+
+  /**
+   * In a request: the receiver is a seed or a listed neighbor of the sender, so their clusters may merge.
+   *
+   * @generated from field: bool to_seed = 17;
+   */
+  toSeed: boolean;
 
   /**
    * In a reply: the sender's position.
@@ -125,6 +149,34 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: bool starting = 14;
    */
   starting: boolean;
+
+  /**
+   * With "starting": the sender holds entries, which may be tombstones.
+   *
+   * @generated from field: bool has_entries = 18;
+   */
+  hasEntries: boolean;
+
+  /**
+   * With "starting": the sender has met a node that has more for it.
+   *
+   * @generated from field: bool receiving = 19;
+   */
+  receiving: boolean;
+
+  /**
+   * In a reply: the sender has ignored the request, because it does not belong to the caller's cluster.
+   *
+   * @generated from field: bool foreign = 20;
+   */
+  foreign: boolean;
+
+  /**
+   * In a reply: by how much the sender's position is ahead of what it has saved.
+   *
+   * @generated from field: double unsaved = 21;
+   */
+  unsaved: number;
 };
 
 /**
