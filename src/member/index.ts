@@ -26,13 +26,17 @@
  * reconnect, which heals partitions. A graph has no records: its neighbors are those of the settings, and callers that
  * answer a call.
  *
- * **Readiness** (readiness.ts). A member is ready once it has caught up with a ready one, or has looked for one in vain.
+ * **Readiness** (readiness.ts, founding.ts). A member is ready once it has caught up with a ready one. If its seeds or
+ * neighbors answer, but none has anything for it, it founds a cluster after a wait. Until then, calls on entries wait.
+ *
+ * **Identity** (identity.ts). Each note names its sender's cluster. A member ignores those of other clusters, unless the
+ * call goes to a seed or a listed neighbor, which merges the two.
  *
  * **Leaving** (hand-over.ts). A member that stops refuses writes, deletes its record, and pushes its log until a
- * neighbor that stays has all of it, or until a deadline.
+ * neighbor that stays has saved all of it, or until a deadline.
  *
- * **Saved state** (saved/). With a storage, the member saves after each call: it appends its new writes, and from time
- * to time replaces the whole text. A restart loads that, and draws a new origin.
+ * **Saved state** (saved/). With a storage, the member saves after each call: it appends its changes, and from time to
+ * time replaces the whole text. A restart checks and loads that, and draws a new origin.
  *
  * member.ts puts these parts together. Each keeps its own state for a peer (peer.ts). The member has no listener and no
  * periodic timer: its owner passes it requests, and starts its turns.

@@ -304,7 +304,8 @@ export const InspectEntryResponseSchema: GenMessage<InspectEntryResponse> = /*@_
 
 /**
  * Reads and writes the entries of one node. If the node requires a token, calls must send it as the metadata
- * "gossip-token". A node that other machines may reach answers only if it has one.
+ * "gossip-token". A node that other machines may reach answers only if it has one. Until a node has caught up with its
+ * cluster or has founded one, each call waits up to 7 s, and then fails with UNAVAILABLE.
  *
  * @generated from service gossip.v1.EntryService
  */
