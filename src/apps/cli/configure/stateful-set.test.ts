@@ -50,6 +50,7 @@ test('the pods of --nodes join through the headless Service, and only name their
   assert.throws(() => readNodeOptions(variables), /GOSSIP_TOKEN is missing/);
   const options = readNodeOptions({ ...variables, ...TOKENS, HOSTNAME: 'gossip-0' });
   assert.equal([options.join, options.algorithm], [['gossip-peers'], 'untold']);
+  assert.is(options.founder, 'gossip-0');
 });
 
 test('the pods may look up names over UDP and TCP, also on OpenShift', async () => {

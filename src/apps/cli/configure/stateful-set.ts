@@ -139,7 +139,9 @@ function createJoinVariables(planned: PlannedSimulation, name: string, period: s
   validateJoin(planned);
   const JOIN = namePeerService(name);
   const strategy = createStrategyVariables(planned.plan, STRATEGIES);
-  return withPeriod({ JOIN, ...strategy, ...createPortVariables(toNamedAddress(JOIN)) }, period);
+  const ports = createPortVariables(toNamedAddress(JOIN));
+  // A new pod that cannot reach the others must not found an empty cluster, and then get clients.
+  return withPeriod({ JOIN, FOUNDER: `${name}-0`, ...strategy, ...ports }, period);
 }
 
 /** Throws GossipError `input` if so many pods cannot join one cluster. */
