@@ -18,6 +18,8 @@ import { Step } from '../../base/gen/gossip/v1/node_pb.ts';
 import { ServerReflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { driverOf, settings } from '../../hosts/server/host.fixture.ts';
 import { serveHost } from '../../hosts/server/serve-host.ts';
+import { withReadyState } from '../../member/saved/ready-state.fixture.ts';
+import { readNodeOptions } from '../../node/environment.ts';
 import { NODE, serveTestNode } from '../../node/served-node.fixture.ts';
 import { createMemoryTransport } from '../../transport/memory.ts';
 import { within } from '../within.fixture.ts';
@@ -33,9 +35,10 @@ const log = () => {};
 const ENTRIES = /EntryService/;
 const WITH_PERIOD = 'node with a period';
 
-function serveNode(period) {
+async function serveNode(period) {
   const tokens = { token: TOKEN, peerToken: PEER_TOKEN };
-  return serveTestNode(NODE, { ...tokens, period, transport: createMemoryTransport(), log });
+  const own = { ...tokens, period, transport: createMemoryTransport(), log };
+  return serveTestNode(NODE, await withReadyState({ ...readNodeOptions(NODE), port: 0, ...own }));
 }
 
 const SERVERS = {

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { parseEnv } from 'node:util';
 import { test } from 'uvu';
@@ -166,18 +167,33 @@ test('--variables: refuses a near miss of a token in the environment', () =>
     assert.match(stderr, 'GOSSIP_TOKN looks like GOSSIP_TOKEN');
   }));
 
-needs(test, 'POSIX')('after SIGTERM, a node logs the entries that no neighbor has', async () => {
-  const variables = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GRPC_PORT: '0', PEER_PORT: '0' };
-  const { child, listening, ended } = startNode({ ...variables, GOSSIP_PERIOD: '1s' });
-  const url = `http://127.0.0.1:${(await listening).port}/gossip.v1.EntryService/Put`;
-  const headers = { 'content-type': 'application/json' };
-  const response = await fetch(url, { method: 'POST', headers, body: '{"key":"k","value":"v"}' });
-  child.kill('SIGTERM');
-  assert.is(await response.text(), '{}');
-  const { code, said } = await ended;
-  assert.match(said, /has confirmed the last writes.*"entries":1/);
-  assert.not.match(said, 'interrupted');
-  assert.is(code, 143);
-});
+needs(test, 'POSIX')('after SIGTERM, a node logs the entries that no neighbor has', () =>
+  inFolder(
+    { state: readFileSync('testing/data/saved-nodes/version-3.jsonl', 'utf8') },
+    async (folder) => {
+      const variables = {
+        HOSTNAME: 'a',
+        NEIGHBORS: 'b=127.0.0.1:1',
+        GRPC_PORT: '0',
+        PEER_PORT: '0',
+      };
+      const saving = { GOSSIP_PERIOD: '1s', STATE_FILE: `${folder}/state` };
+      const { child, listening, ended } = startNode({ ...variables, ...saving });
+      const url = `http://127.0.0.1:${(await listening).port}/gossip.v1.EntryService/Put`;
+      const headers = { 'content-type': 'application/json' };
+      const response = await fetch(url, {
+        method: 'POST',
+        headers,
+        body: '{"key":"k","value":"v"}',
+      });
+      child.kill('SIGTERM');
+      assert.is(await response.text(), '{}');
+      const { code, said } = await ended;
+      assert.match(said, /has confirmed the last writes.*"entries":4/);
+      assert.not.match(said, 'interrupted');
+      assert.is(code, 143);
+    },
+  ),
+);
 
 test.run();
