@@ -1,0 +1,78 @@
+/** Starts `gossip node` as the README does: with a seed, and otherwise default settings. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { commandLine } from '../../src/apps/cli/command.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
+import { until } from '../../testing/until.ts';
+
+export type Site = ReturnType<typeof createSite>;
+
+/** Runs a test with site1, site2 and so on, whose seed is site1, and kills them afterward. None has started yet. */
+export async function withSites(
+  count: number,
+  cwd: string,
+  use: (sites: Site[], seed: string) => Promise<void>,
+): Promise<void> {
+  const ports = await findFreePorts(2 * count);
+  const JOIN = `127.0.0.1:${ports[count]}`;
+  const sites = Array.from({ length: count }, (_, index) =>
+    createSite(cwd, {
+      HOSTNAME: `site${index + 1}`,
+      JOIN,
+      GRPC_PORT: `${ports[index]}`,
+      PEER_PORT: `${ports[count + index]}`,
+    }),
+  );
+  try {
+    await use(sites, JOIN);
+  } finally {
+    await Promise.all(sites.map((site) => site.stop('SIGKILL')));
+  }
+}
+
+/** Returns the answer of EntryService, which has a `code` if the call has failed. */
+export async function callEntries(url: string, method: string, message = {}) {
+  const headers = { 'content-type': 'application/json' };
+  const request = { method: 'POST', headers, body: JSON.stringify(message) };
+  return (await fetch(`${url}/gossip.v1.EntryService/${method}`, request)).json();
+}
+
+function createSite(cwd: string, place: Record<string, string>) {
+  const url = `http://127.0.0.1:${place.GRPC_PORT}`;
+  const call = (method: string, message = {}) => callEntries(url, method, message);
+  let stop = async (_signal: NodeJS.Signals): Promise<unknown> => null;
+
+  async function probe() {
+    const response = await fetch(`${url}/readyz`);
+    return { isReady: response.ok, text: await response.text() };
+  }
+
+  return {
+    call,
+    probe,
+    /** Resolves when it listens. */
+    async start(variables = {}) {
+      const { STATE_FILE, GOSSIP_TOKEN, ...inherited } = process.env;
+      const env = { ...inherited, ...place, ...variables };
+      const child = spawn(...commandLine('node'), {
+        cwd,
+        env,
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
+      const closed = once(child, 'close');
+      let said = '';
+      child.stderr.on('data', (chunk) => (said += chunk));
+      stop = (signal) => {
+        child.kill(signal);
+        return closed;
+      };
+      await until(`${place.HOSTNAME} listens`, () => {
+        if (child.exitCode !== null) throw new Error(`${place.HOSTNAME} has exited: ${said}`);
+        return said.includes('"listening"');
+      });
+    },
+    stop: (signal: NodeJS.Signals = 'SIGTERM') => stop(signal),
+    untilHas: (key: string) =>
+      until(`${place.HOSTNAME} has ${key}`, async () => (await call('Get', { key })).key === key),
+  };
+}
