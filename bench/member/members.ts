@@ -27,6 +27,9 @@ const nodes = await Promise.all(
   ),
 );
 
+// Writes would wait for this, which is no part of their time.
+await Promise.all(nodes.map((node) => node.ready()));
+
 function describe(prefix: string): Status {
   const known = Math.min(...nodes.map((node) => node.members().length));
   const status = { started, known, keys: 0, last: 0 };

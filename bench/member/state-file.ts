@@ -8,9 +8,11 @@ import { createGrpcTransport } from '@connectrpc/connect-node';
 import { createMemoryTransport, createNodeService } from '../../src/apps/server-library/service.ts';
 import { EntryService } from '../../src/base/gen/gossip/v1/entries_pb.ts';
 import { median } from '../../src/base/statistics/index.ts';
+import { withReadyState } from '../../src/member/saved/ready-state.fixture.ts';
 import { MAX_STORE_BYTES } from '../../src/member/store/entries.ts';
 import { measureWrite } from '../../src/member/store/store.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
 
 const VALUE_BYTES = 100;
 const PUTS = 1000;
@@ -26,19 +28,22 @@ async function time(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - begin;
 }
 
-async function fill(stateFile: string, keys: number): Promise<void> {
-  const options = { name: 'a', neighbors: ['b'], period: 'manual', stateFile, log() {} };
+async function fill(stateFile: string, keys: number, port: number): Promise<void> {
+  const alone = { name: 'a', join: [`127.0.0.1:${port}`], period: 'manual', stateFile, log() {} };
+  const options = await withReadyState(alone);
   const node = await createNodeService({ ...options, transport: createMemoryTransport() });
   await Promise.all(Array.from({ length: keys }, (_, key) => node.put(nameKey(key), drawValue())));
 }
 
-async function serve(variables: Record<string, string>) {
-  const place = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GRPC_PORT: '0', PEER_PORT: '0' };
+/** Starts a node that is its own seed, and resolves when it answers calls on entries. */
+async function serve(STATE_FILE: string, port: number) {
+  const place = { HOSTNAME: 'a', JOIN: `127.0.0.1:${port}`, GRPC_PORT: '0', PEER_PORT: `${port}` };
   const begin = performance.now();
-  const { child, listening } = startNode({ ...place, GOSSIP_PERIOD: '1s', ...variables });
+  const { child, listening } = startNode({ ...place, STATE_FILE });
   const baseUrl = `http://127.0.0.1:${(await listening).port}`;
   const startMs = performance.now() - begin;
   const client = createClient(EntryService, createGrpcTransport({ baseUrl }));
+  await client.list({ prefix: 'none' });
   const put = (key: number) => client.put({ key: nameKey(key), value: drawValue() });
   return { put, startMs, kill: () => child.kill('SIGKILL') };
 }
@@ -49,10 +54,11 @@ export async function measureStateFile(folder: string): Promise<void> {
   const writeBare = () => bare.write(drawValue()).then(() => bare.datasync());
   for (const keys of [100, 10_000, MAX_KEYS]) {
     const stateFile = join(folder, `${keys}.state`);
-    await fill(stateFile, keys);
+    const ports = await findFreePorts(2);
+    await fill(stateFile, keys, ports[0]);
     const megabytes = statSync(stateFile).size / 1e6;
-    const saving = await serve({ STATE_FILE: stateFile });
-    const plain = await serve({});
+    const saving = await serve(stateFile, ports[0]);
+    const plain = await serve('none', ports[1]);
     const times: number[][] = [[], [], []];
     for (let count = 0; count < PUTS; count++) {
       for (const [kind, write] of [saving.put, plain.put, writeBare].entries())
