@@ -1,6 +1,9 @@
+import { createCipheriv, hkdfSync, randomBytes } from 'node:crypto';
+import { create, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
+import { NoteSchema } from '../../../src/base/gen/gossip/v1/note_pb.ts';
 import { MEMBER_PREFIX } from '../../../src/member/store/store.ts';
-import { createSeal, type NoteInit } from '../../../src/member/wire/seal.ts';
+import { createSeal, NOTE_PROTOCOL, type NoteInit } from '../../../src/member/wire/seal.ts';
 import { EXCHANGE_PATH } from '../../../src/transport/http.ts';
 import { formatPeerMessage } from '../../../src/transport/tcp/messages.ts';
 import { MAX_SEALED_BYTES, type SealedMessage } from '../../../src/transport/transport.ts';
@@ -54,30 +57,67 @@ function notesOf({ name, origin, port, peerPort }: Receiver): fc.Arbitrary<NoteI
     writes: fc.array(fc.oneof(entry, membership), { maxLength: 4 }),
     heads: fc.array(fc.record({ origin: anyOrigin, seq: count }), { maxLength: 3 }),
     leaving: flag,
+    identities: fc.array(fc.oneof(fc.nat(2), fc.nat(2 ** 32 - 1)), { maxLength: 20, size: 'max' }),
+    moving: flag,
     contact,
     compares: flag,
     repair: fc.record({ origin: anyOrigin, after: count, maxBytes: fc.nat(), complete: flag }),
+    toSeed: flag,
     position: count,
     through: count,
     catchingUp: flag,
     callsBack: flag,
+    starting: flag,
+    hasEntries: flag,
+    receiving: flag,
+    foreign: flag,
+    unsaved: count,
   };
   return fc.record(fields, { requiredKeys: [] });
 }
 
-/** Returns garbage, and notes with hostile fields under the node's token or another. Only their seals are random. */
+/** Seals a request as note.proto says, with any bytes before the note. */
+function sealAfter(preamble: number[], note: NoteInit, name: string, token: string): SealedMessage {
+  const header = randomBytes(18);
+  const key = hkdfSync('sha256', token, header.subarray(0, 12), 'gossip.v1.Note', 32);
+  const text = Buffer.concat([
+    Buffer.from(preamble),
+    toBinary(NoteSchema, create(NoteSchema, note)),
+  ]);
+  const cipher = createCipheriv('chacha20-poly1305', Buffer.from(key), header.subarray(6));
+  cipher.setAAD(Buffer.from(`\0${name}`), { plaintextLength: text.length });
+  const parts = [header, cipher.update(text), cipher.final(), cipher.getAuthTag()];
+  return { name, sealed: Buffer.concat(parts).toString('base64') };
+}
+
+/**
+ * Returns garbage, and notes with hostile fields, under the node's token or another, and of its protocol or another. Only
+ * their seals are random.
+ */
 function sealedMessagesOf(receiver: Receiver): fc.Arbitrary<SealedMessage> {
   const seals = [receiver.name, ...NAMES].map((name) => createSeal(name, [receiver.peerToken]));
   const sealed = fc
     .tuple(fc.nat(seals.length), notesOf(receiver))
     .map(([index, note]) => (seals[index] ?? createSeal('x', ['another'])).seal(note));
+  const protocol = fc.constantFrom(0, NOTE_PROTOCOL, NOTE_PROTOCOL + 1, 255);
+  const preamble = fc.oneof(
+    fc.constantFrom([], [0]),
+    protocol.map((number) => [0, number]),
+  );
+  const ofAnyProtocol = fc
+    .tuple(preamble, notesOf(receiver), fc.constantFrom(...NAMES))
+    .map((parts) => sealAfter(...parts, receiver.peerToken));
   const text = fc.oneof(
     fc.base64String({ maxLength: 200, size: 'max' }),
     fc.string({ unit: 'binary' }),
     fc.integer({ min: -40, max: 40 }).map((more) => 'A'.repeat(MAX_SEALED_BYTES + more)),
   );
   const name = fc.oneof(fc.constantFrom(...NAMES), fc.string({ unit: 'binary' }));
-  return fc.oneof({ arbitrary: sealed, weight: 4 }, fc.record({ name, sealed: text }));
+  return fc.oneof(
+    { arbitrary: sealed, weight: 4 },
+    ofAnyProtocol,
+    fc.record({ name, sealed: text }),
+  );
 }
 
 /** Returns valid and invalid sealed messages, as the bytes of a connection to the peer port. */

@@ -18,10 +18,13 @@ import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { startProcesses } from '../../../src/hosts/executor/processes.ts';
 import { SECRET } from '../../../src/hosts/server/live.fixture.ts';
+import { withReadyState } from '../../../src/member/saved/ready-state.fixture.ts';
 import { createSeal, type NoteInit, type Opened } from '../../../src/member/wire/seal.ts';
+import { readNodeOptions } from '../../../src/node/environment.ts';
 import { NODE, startNode } from '../../../src/node/served-node.fixture.ts';
 import { listenOn } from '../../../src/server/listening.ts';
 import { beginRunning } from '../../../testing/running.ts';
+import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { callsOf } from './calls.ts';
 import { exchanges, framesOf, messagesOf } from './frames.ts';
 import { oddRunnerOf } from './live.ts';
@@ -149,7 +152,10 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> 
     GOSSIP_PERIOD: '20ms',
     GOSSIP_TOKEN: TOKEN,
     PEER_TOKEN,
+    STATE_FILE: join(temporaryFolder(), 'a.state'),
   };
+  // An empty node that nobody answers would take no entries.
+  await withReadyState(readNodeOptions(variables));
   const { child, listening, ended } = startNode(variables, '--port', '0', '--peer-port', '0');
   const { port, peerPort } = await listening;
   const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
