@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
@@ -32,7 +33,8 @@ function drawValue(write: number): string {
 
 async function killRepeatedly(kills: number): Promise<string[]> {
   const STATE_FILE = join(temporaryFolder(), 'a.state');
-  const place = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GRPC_PORT: '0', PEER_PORT: '0' };
+  const [port] = await findFreePorts(1);
+  const place = { HOSTNAME: 'a', JOIN: `127.0.0.1:${port}`, GRPC_PORT: '0', PEER_PORT: `${port}` };
   /** What each key may hold: its acknowledged value, or that of the call that was open. */
   const allowed = new Map<string, (string | undefined)[]>();
   const problems: string[] = [];

@@ -37,6 +37,7 @@ for (const [wire, algorithm] of [
             NEIGHBORS: NEIGHBORS[name].map((other) => `${other}=${addressOf(other)}`).join(),
             ALGORITHM: algorithm,
             GOSSIP_PERIOD: '50ms',
+            STATE_FILE: 'none',
             PEER_TOKEN: 'for-peers',
             NODE_VALUE: `${10 + NAMES.indexOf(name)}`,
             GRPC_PORT: `${portOf(name)}`,

@@ -7,6 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, gossip, inFolder } from '../../../src/apps/cli/command.fixture.ts';
+import { withReadyState } from '../../../src/member/saved/ready-state.fixture.ts';
+import { readNodeOptions } from '../../../src/node/environment.ts';
 import { findFreePorts } from '../../../src/server/free-ports.ts';
 import { requestStatus } from '../../../src/server/http/status.fixture.ts';
 import { ROLE_NAMES } from '../../../src/server/tls/credentials.ts';
@@ -95,15 +97,12 @@ function findAdmitted(
     const callers = listCallers(folder, hasTls);
     const [port] = await findFreePorts(1);
     const url = `${hasTls ? 'https' : 'http'}://127.0.0.1:${port}`;
+    const own = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GOSSIP_TOKEN: token, ...variables };
+    // An empty node whose neighbor is down would answer no caller.
+    await withReadyState({ ...readNodeOptions(own), stateFile: join(folder, 'a.state') });
     const child = spawn(...commandLine(...command, ...flags, ...more, `--port=${port}`), {
       cwd: folder,
-      env: {
-        ...process.env,
-        HOSTNAME: 'a',
-        NEIGHBORS: 'b=127.0.0.1:1',
-        GOSSIP_TOKEN: token,
-        ...variables,
-      },
+      env: { ...process.env, ...own },
       stdio: 'ignore',
     });
     const ended = once(child, 'close');

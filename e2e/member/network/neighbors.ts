@@ -25,8 +25,9 @@ async function startFlakyProxy(port: number, target: number): Promise<void> {
 export const NEIGHBOR_CASES = {
   async "a node takes nothing from another node at a named neighbor's address"() {
     setUpMachine();
-    const moss = await startListener('moss', { PEER_PORT: '7001', NODE_VALUE: '-7' });
-    await moss.call('v1.EntryService/Put', { key: 'foreign', value: 'x' });
+    const alone = { JOIN: '127.0.0.1:7001', PEER_PORT: '7001' };
+    const moss = await startNode('moss', { ...alone, NODE_VALUE: '-7' });
+    assert.equal(await moss.call('v1.EntryService/Put', { key: 'foreign', value: 'x' }), {});
     const ash = await startNode('ash', { NEIGHBORS: 'elm=127.0.0.1:7001' });
     await until(() => ash.logged('answered instead').length > 0);
     await until(async () => (await ash.metric('gossip_exchanges_total', 'unreachable')) > 5);

@@ -11,6 +11,7 @@ const DEFAULTS = {
   PEER_PORT: '7000',
   NODE_VALUE: '50',
   GOSSIP_PERIOD: '100ms',
+  STATE_FILE: 'none',
   GOSSIP_TOKEN: 'owner',
   PEER_TOKEN: '0123456789abcdef',
 };

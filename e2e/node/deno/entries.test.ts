@@ -11,6 +11,7 @@ import * as assert from 'uvu/assert';
 import { EntryService, Gossip } from '../../../src/apps/library/client.ts';
 import { createNodeService } from '../../../src/apps/server-library/service.ts';
 import { withPeer } from '../../../src/node/served-node.fixture.ts';
+import { findFreePorts } from '../../../src/server/free-ports.ts';
 import { timedTest } from '../../../src/server/within.fixture.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';
@@ -64,6 +65,7 @@ for (const entry of ['deno task serve', 'deno serve']) {
           NEIGHBORS: `b=127.0.0.1:${b.peerPort},frozen=127.0.0.1:${frozen.port}`,
           NODE_VALUE: '3',
           GOSSIP_PERIOD: '20ms',
+          STATE_FILE: 'none',
         });
         try {
           await until('it has called both', () => b.value() === 3 && received.length > 0);
@@ -109,7 +111,8 @@ for (const entry of ['deno task serve', 'deno serve']) {
 timedTest('deno task serve: STATE_FILE keeps an entry through a restart', async () => {
   const STATE_FILE = join(temporaryFolder(), 'with a space', 'a.state');
   mkdirSync(dirname(STATE_FILE));
-  const variables = { ...describe({ port: 1 }), GOSSIP_PERIOD: '1s', STATE_FILE };
+  const [port] = await findFreePorts(1);
+  const variables = { HOSTNAME: 'a', JOIN: `127.0.0.1:${port}`, PEER_PORT: `${port}`, STATE_FILE };
   for (const value of [undefined, 'first']) {
     const node = await startEntry('deno task serve', variables);
     try {

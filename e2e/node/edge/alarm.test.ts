@@ -62,6 +62,7 @@ const startB = () =>
     NEIGHBORS: `a=${urlOf(a)}`,
     GRPC_PORT: b,
     GOSSIP_PERIOD: '100ms',
+    STATE_FILE: 'none',
   });
 
 async function waitForAlarms(count) {

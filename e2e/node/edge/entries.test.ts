@@ -44,6 +44,7 @@ const start = (name, command, seed) =>
     ...describe(name, seed),
     GRPC_PORT: PORTS[name],
     GOSSIP_PERIOD: '200ms',
+    STATE_FILE: 'none',
   });
 
 const startMemberInWorkerd = () =>

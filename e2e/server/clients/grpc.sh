@@ -35,11 +35,11 @@ same() {
   echo "ok    $what"
 }
 
-# start NAME NEIGHBOR VALUE PORT [FLAG…]: starts a node with the address NAME.
+# start NAME NEIGHBOR VALUE PORT [FLAG…]: starts a node with the address NAME. With JOIN, NEIGHBOR is empty.
 start() {
   # An earlier node may have had this name.
   : >"$work/$1.log"
-  HOSTNAME=$1 NEIGHBORS=$2 NODE_VALUE=$3 ALGORITHM=default REPETITIONS=1 RANDOM_INITIALIZATION=False \
+  env HOSTNAME=$1 ${2:+NEIGHBORS=$2} STATE_FILE=none NODE_VALUE=$3 ALGORITHM=default REPETITIONS=1 RANDOM_INITIALIZATION=False \
     "${gossip[@]}" node --port "$4" --peer-port 11091 "${@:5}" 2>"$work/$1.log" &
   listens "$1"
 }
@@ -122,7 +122,8 @@ refused 'OfferValue is refused to a foreign page whose name resolves to the node
 same 'curl OfferValue without a token' '{"value": 5}' curl_offer 5
 stop_node
 
-GOSSIP_PERIOD=1h PEER_TOKEN=$peer_token REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" "$net.7" 7 11055
+# As its own seed, it founds a cluster, and so takes entries.
+JOIN=$net.6 PEER_HOST=$net.6 PEER_TOKEN=$peer_token REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" '' 7 11055
 refused 'curl OfferValue needs the token' unauthenticated curl_offer -1
 refused 'grpcurl OfferValue needs the token' Unauthenticated call -d '{"value": -1}' "$net.6:11055" $offer
 refused 'grpcurl OfferValue needs a value' InvalidArgument call "${token[@]}" "$net.6:11055" $offer

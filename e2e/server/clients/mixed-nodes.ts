@@ -52,7 +52,8 @@ await check(
 
 /** The first node starts with 100, and its neighbor with 99. */
 async function checkNeighborOfClock() {
-  const withPeriod = ['env', 'GOSSIP_PERIOD=1h', 'PEER_TOKEN=0123456789abcdef', ...current];
+  const variables = ['GOSSIP_PERIOD=1h', 'PEER_TOKEN=0123456789abcdef', 'STATE_FILE=none'];
+  const withPeriod = ['env', ...variables, ...current];
   const { nodes, kill } = await startNodeGraph(complete(2), [withPeriod, original], {
     PYTHONPATH,
     REPETITIONS: '1',
