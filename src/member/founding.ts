@@ -38,8 +38,6 @@ export interface Verdict {
   readonly wait: number | null;
   readonly problem: string;
   readonly isBehind: boolean;
-  /** Whether it is about to found a cluster, and no other node has answered. */
-  readonly isAlone: boolean;
 }
 
 export function judgeSearch(
@@ -62,11 +60,9 @@ export function judgeSearch(
   if (answers.length === 0 && !isOwnSeed && (joins || hasNeighbors))
     return block(`no ${contact} answers: ${listFailures(silent)}`);
 
-  const isAlone = answers.length === 0;
-  if (silent.length === 0)
-    return { ...allow(Math.min(LONE_PERIODS * period, MAX_LONE_WAIT)), isAlone };
+  if (silent.length === 0) return allow(Math.min(LONE_PERIODS * period, MAX_LONE_WAIT));
   const silence = `a ${contact} does not answer: ${listFailures(silent)}`;
-  if (founder === name) return { ...allow(LONG_WAIT), problem: silence, isAlone };
+  if (founder === name) return { ...allow(LONG_WAIT), problem: silence };
   return block(`only ${founder} may found the cluster while ${silence}`);
 }
 
@@ -75,7 +71,7 @@ function allow(wait: number): Verdict {
 }
 
 function block(problem: string): Verdict {
-  return { wait: null, problem, isBehind: false, isAlone: false };
+  return { wait: null, problem, isBehind: false };
 }
 
 function listFailures(failures: readonly Finding[]): string {

@@ -58,6 +58,15 @@ for (const delay of [0, 15_000]) {
     }));
 }
 
+test('so may a new node that is its own seed', () =>
+  withNetwork(async (network) => {
+    const [a, b] = await startCluster(network, 'ab');
+    b.isDead = true;
+    const [other] = await startCluster(network, 'b');
+    await network.pass(90_000);
+    assert.equal([a, other].map(describe), ['a a', 'b b']);
+  }));
+
 test('clusters that were founded apart unite through a seed, and accept both identities', () =>
   withNetwork(async (network) => {
     const sideOf = (name) => name < 'c';

@@ -28,8 +28,6 @@ export interface Identity {
   accept(reply: Opened, seed?: string): string | null;
   /** Returns why a member that has moved must exchange nothing until it is restarted, or null. */
   conflict(): string | null;
-  /** Lets a member without an identity join the cluster of any caller, instead of founding one. */
-  setAlone(isAlone: boolean): void;
   /** Is called when the member gets ready. If it has no identity, that founds a cluster. */
   markReady(): void;
   /** Whether it has been ready, in this start or an earlier one. */
@@ -65,7 +63,6 @@ export function createIdentity(
   let wasReady = saved?.wasReady ?? false;
   let isMoving = hasMoved === true && identities.length > 0;
   let isReady = false;
-  let isAlone = false;
   let conflict: string | null = null;
 
   const isShared = (theirs: number[]) => theirs.some((other) => identities.includes(other));
@@ -86,7 +83,7 @@ export function createIdentity(
   function mayMerge({ sender, note }: Opened, isThroughSeed: boolean): boolean {
     if (identities.length > 0) return isThroughSeed && !isMoving && !note.moving;
     // Nodes that start together exchange their records before one of them founds.
-    return isThroughSeed || isAlone || store.origins().includes(sender.origin);
+    return isThroughSeed || store.origins().includes(sender.origin);
   }
 
   return {
@@ -109,9 +106,6 @@ export function createIdentity(
       return null;
     },
     conflict: () => conflict,
-    setAlone(value) {
-      isAlone = value;
-    },
     markReady() {
       isReady = true;
       wasReady = true;

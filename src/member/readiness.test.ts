@@ -162,21 +162,28 @@ test('a lone seed founds after three periods, and its first write waits for that
     assert.is(a.get('k'), 'second');
   }));
 
-test('a lone seed that restarts empty joins the members that call it, whatever their seeds', () =>
-  withNetwork(async (network) => {
-    const a = await network.start('a', { join: ['a'] });
-    const b = await network.start('b', { join: ['a'] });
-    const c = await network.start('c', { join: ['b'] });
-    await network.pass(5000);
-    await c.put('k', 'v');
-    void b.close();
-    await network.pass(1000);
-    a.isDead = true;
-    const again = await network.start('a', { join: ['a'] });
-    const value = again.ready().then(() => again.get('k'));
-    await network.pass(5000);
-    assert.is(await value, 'v');
-  }));
+for (const absence of [0, 2000, 300_000]) {
+  for (const end of ['crash', 'leave']) {
+    test(`a lone seed that is back empty ${absence} ms after a ${end} waits for its members`, async () => {
+      for (let seed = 1; seed <= 5; seed++) {
+        await withNetwork(async (network) => {
+          const a = await network.start('a', { join: ['a'] });
+          for (const name of 'bc') await network.start(name, { join: ['a'] });
+          await network.pass(5000);
+          await a.put('k', 'v');
+          if (end === 'leave') void a.close();
+          await network.pass(200);
+          a.isDead = true;
+          await network.pass(absence);
+          const again = await network.start('a', { join: ['a'] });
+          const value = again.ready().then(() => again.get('k'));
+          await network.pass(5000);
+          assert.is(await value, 'v', `seed ${seed}`);
+        }, seed);
+      }
+    });
+  }
+}
 
 test('beside a silent seed, founding takes 10 s, and only the founder may', () =>
   withNetwork(async (network) => {

@@ -120,7 +120,6 @@ export function createReadiness(
   function follow(verdict: Verdict, begin: number): void {
     problem = verdict.problem;
     isReceiving = verdict.isBehind;
-    identity.setAlone(verdict.isAlone);
     quiet = verdict.wait === null ? null : { since: quiet?.since ?? begin, wait: verdict.wait };
     nextSearchAt = Math.min(begin + SEARCH_MS, findReadyAt());
     if (performance.now() >= findReadyAt() && identity.conflict() === null) becomeReady();

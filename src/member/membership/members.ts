@@ -20,8 +20,10 @@ const RETRY_TURNS = 4;
 /** The wait doubles with each refuted suspicion, up to this many turns, because only one link may be broken. */
 const MAX_PATIENCE = 512;
 
-/** For this many turns after a member is gone, it reconnects in each. A seed that restarts may know nobody else. */
+/** For this many turns after a member is gone, it reconnects in each. */
 const EAGER_TURNS = 60;
+/** About so many members call an absent seed in each turn. If it returns empty, it must hear of them before it founds. */
+const SEED_CALLERS = 4;
 
 /** Counts the turns of a member that is in doubt. */
 interface Doubt {
@@ -127,6 +129,11 @@ export function createMembers(
     // A new node first catches up, or all members would send it the same writes.
     if (status === 'member' || hasCaughtUp) announce();
   });
+  calls.onEnd((peer, outcome) => {
+    // It may be a seed that has restarted empty, and so takes only calls to a seed.
+    const isRefused = outcome.kind === 'unreachable' && outcome.isRefused;
+    if (isRefused && peers.get(peer.name) === peer) void seeds.call([]);
+  });
   return {
     // The writer reaches every member itself.
     broadcasts: ({ write }) => write.origin === wire.origin,
@@ -139,7 +146,8 @@ export function createMembers(
     takeTurn() {
       turn++;
       const isApart = peers.size === failures.size || status === 'new';
-      const isDue = isApart || turn < eagerUntil || turn % RECONNECT_TURNS === 0;
+      const seeksSeed = seeds.isAbsent() && Math.random() * peers.size < SEED_CALLERS;
+      const isDue = isApart || seeksSeed || turn < eagerUntil || turn % RECONNECT_TURNS === 0;
       const reconnected = isDue ? reconnect() : undefined;
       return Promise.all([reconnected, ...[...peers.values()].map(watch)]);
     },

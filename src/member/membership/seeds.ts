@@ -13,6 +13,8 @@ export interface Seeds {
   /** Looks the seeds up, and returns a peer for each of their addresses. */
   list(): Promise<Peer[]>;
   call(dropped: readonly NamedAddress[]): Promise<void>;
+  /** Whether the latest call to a seed other than this node has failed. */
+  isAbsent(): boolean;
 }
 
 /** Returns the addresses of a seed's name. It resolves to the seed itself if there are none, or the lookup hangs. */
@@ -25,6 +27,7 @@ export function createSeeds(
 ): Seeds {
   const open = new Set<string>();
   let failedAttempts = 0;
+  let isAbsent = false;
 
   async function list(): Promise<Peer[]> {
     const resolved = await Promise.all(seeds.map(resolve));
@@ -38,13 +41,15 @@ export function createSeeds(
     const reason = await calls.toStranger(peer);
     open.delete(place);
     // An address that leads to this node is tried again, because it may be that of a load balancer.
-    if (reason === null || wire.lastReply(peer)?.origin === wire.origin) return;
-    if (peer.isSeed && peers.size === 0 && failedAttempts++ % LOG_INTERVAL === 0)
+    if (!peer.isSeed || wire.lastReply(peer)?.origin === wire.origin) return;
+    isAbsent = reason !== null;
+    if (isAbsent && peers.size === 0 && failedAttempts++ % LOG_INTERVAL === 0)
       log(`a seed in ${nameOption('join')} does not answer`, { seed: place, reason });
   }
 
   return {
     list,
+    isAbsent: () => isAbsent,
     async call(dropped) {
       const former = drawPeers(dropped.map(createPeer), 1).map(attempt);
       const free = (await list()).filter((peer) => !open.has(locate(peer)));
