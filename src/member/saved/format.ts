@@ -123,7 +123,9 @@ export function parseSaved<Owner>(
   const saved = owner.and(SAVED).safeParse(further.reduce(replaceFields, state)).data;
   if (saved?.entries === undefined) return saved ?? null;
   if (isTorn)
-    log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`);
+    log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`, {
+      characters: texts.at(-1)!.length,
+    });
   const writes = saved.entries.writes.concat(appended);
   return {
     ...saved,
