@@ -3,7 +3,7 @@ import { inputError } from '../base/errors/index.ts';
 import { registryOfValues } from '../base/plugins/registry.ts';
 import { createSha256 } from '../base/runtime/sha256.ts';
 import type { ResolveSeed } from '../member/membership/seeds.ts';
-import type { NodeStorage } from '../member/saved/saver.ts';
+import type { Medium } from '../member/saved/saver.ts';
 import type { metricsText } from '../server/telemetry/metrics.ts';
 import { type Algorithms, createAlgorithms, STRATEGY } from '../strategies/algorithms.ts';
 import type { Parameters } from '../strategies/strategy.ts';
@@ -25,7 +25,7 @@ export interface Platform {
   /** Looks up a seed for that transport. */
   readonly resolveSeed?: ResolveSeed;
   readonly postExchange: PostExchange;
-  openStateFile(settings: NodeSettings): NodeStorage;
+  openStateFile(settings: NodeSettings): Medium;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Algorithms;
   /** If absent, the node has no /metrics. */
@@ -44,6 +44,7 @@ export interface OpenedNode {
   readonly controller: NodeController;
   readonly transport: HttpTransport;
   readonly listener: PeerListener;
+  readonly medium?: Medium;
 }
 
 /**
@@ -83,6 +84,7 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
     controller,
     transport,
     listener,
+    medium,
   };
 }
 

@@ -96,6 +96,7 @@ export async function serveNode(
     ]);
     await opened.listener.close();
     await opened.controller.save();
+    opened.medium?.release?.();
     await web!.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
     log('stopped');
   }

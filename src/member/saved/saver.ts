@@ -21,6 +21,8 @@ export interface NodeStorage {
 export interface Medium extends NodeStorage {
   /** Whether an `append` continues the last whole line, whatever has failed since that was saved or loaded. */
   readonly cutsBack?: boolean;
+  /** Lets another node of this process use it. */
+  release?(): void;
 }
 
 export function isDiskFull(error: unknown): boolean {

@@ -6,6 +6,7 @@ import { dirname, resolve } from 'node:path';
 import process from 'node:process';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { type MemberSettings, namePlace } from '../settings.ts';
+import { lockFile } from './lock.ts';
 import { DISK_FULL, type Medium } from './saver.ts';
 import { nameTemporaryFile } from './state-file-names.ts';
 
@@ -15,12 +16,23 @@ const LINE_BREAK = 10;
 
 /** Returns the storage of `stateFile`. Its `load` throws GossipError `input` if the file cannot be read. */
 export function openStateFile(settings: MemberSettings): Medium {
-  const { name, stateFile, isStateFileDefault } = settings;
+  const { name, stateFile, isStateFileDefault, nameOption } = settings;
   let path = resolve(stateFile!);
   /** The size that this node has left the file with. After a failed write, it is between the two. */
   let expected = { min: 0, max: 0 };
   /** Whether the first `expected.min` bytes are those that the caller knows to be saved. */
   let canAppend = true;
+  let unlock: (() => void) | null = null;
+
+  /** Nobody has chosen the default file, so two clusters that are started in one folder would share it. */
+  async function lock(): Promise<void> {
+    if (!isStateFileDefault) return;
+    unlock ??= await lockFile(path);
+    if (unlock !== null) return;
+    throw inputError(
+      `a running node with the same ${nameOption('name')} uses ${stateFile}: stop it, start this one in another folder, or set ${nameOption('stateFile')}`,
+    );
+  }
 
   async function load(): Promise<string | null> {
     if (/[\\/]$/.test(stateFile!)) throw new Error('it names a folder');
@@ -31,12 +43,13 @@ export function openStateFile(settings: MemberSettings): Medium {
     if (size === undefined) return null;
     path = await followLinks(path);
     await stat(dirname(path));
+    if (size > 0) await lock();
     const bytes = size === 0 ? new Uint8Array() : await readFile(path);
     expected = { min: bytes.lastIndexOf(LINE_BREAK) + 1, max: bytes.length };
     return new TextDecoder().decode(bytes) || null;
   }
 
-  /** A second node with this file would overwrite acknowledged writes. Unlike a lock, this check cannot outlast a crash. */
+  /** A second node with this file would overwrite acknowledged writes, and may run on another machine. */
   async function checkUnchanged(): Promise<number> {
     const size = await measure(path);
     if (size === 0 || (size >= expected.min && size <= expected.max)) return size;
@@ -48,6 +61,7 @@ export function openStateFile(settings: MemberSettings): Medium {
 
   async function save(text: string): Promise<void> {
     const temporary = nameTemporaryFile(path, name);
+    await lock();
     await checkUnchanged();
     // One that a crash has left would pass its mode on.
     await rm(temporary, { force: true });
@@ -81,10 +95,12 @@ export function openStateFile(settings: MemberSettings): Medium {
   const fail = (cause: Error) => Promise.reject(explainFailure(cause, settings));
   return {
     cutsBack: true,
+    release: () => unlock?.(),
     save: (text) => save(text).catch(fail),
     append: (text) => append(text).catch(fail),
     load: () =>
       load().catch((cause) => {
+        if (cause instanceof GossipError) throw cause;
         throw inputError(
           `${namePlace(settings)} cannot be used (${cause.message}): ${adviseOnPath(settings)}`,
           { cause },

@@ -7,13 +7,18 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { freePort } from '../../server/free-port.fixture.ts';
 import { timedTest, until } from '../../server/within.fixture.ts';
-import { callJson } from '../cluster.fixture.ts';
+import { callJson, errorOf } from '../cluster.fixture.ts';
 import { readServeOptions } from '../environment.ts';
 import { serveNodes } from '../serve-nodes.ts';
 
 const ENTRY = { key: 'k', value: 'v' };
 const call = (node, method, message) => callJson(node, `v1.EntryService/${method}`, message);
 const readPage = async ({ port }, path) => (await fetch(`http://127.0.0.1:${port}${path}`)).text();
+
+async function ownSeed() {
+  const PEER_PORT = await freePort();
+  return { PEER_PORT, JOIN: `127.0.0.1:${PEER_PORT}` };
+}
 
 /** `start` serves a node in an empty working folder. The node a is the seed. */
 function testFolder(title, body) {
@@ -53,6 +58,17 @@ testFolder(
     assert.equal(await call(await start('b'), 'Get', { key: 'k' }), ENTRY);
   },
 );
+
+testFolder('a second node of that name does not take the file of a running one', async (start) => {
+  if (process.platform === 'darwin') return;
+  const a = await start('a');
+  const early = await start('a', await ownSeed());
+  await call(a, 'Put', ENTRY);
+  const advice = 'a running node with the same HOSTNAME uses a.state';
+  assert.match((await call(early, 'Put', ENTRY)).message, advice);
+  assert.match((await errorOf(start('a', await ownSeed()))).message, advice);
+  assert.equal(await call(a, 'Delete', { key: 'k' }), {});
+});
 
 testFolder('STATE_FILE=none, or the lack of a period, keeps a node in memory', async (start) => {
   const a = await start('a', { STATE_FILE: 'none' });
