@@ -102,9 +102,11 @@ test("pods serve a certificate for their Service's names, and get no key of the 
     const flags = ['--name', 'web', '--namespace', 'shop', '--output', join(folder, 'all.yaml')];
     const { stderr } = await succeed(gossip('configure', ...PODS, ...flags));
     const certificate = readCertificate(folder, 'all.tls', 'node.pem');
-    const names = 'web web.shop web.shop.svc web.shop.svc.cluster.local web-7.web-peers.shop.svc';
+    const names = 'web web.shop web.shop.svc web.shop.svc.cluster.local *.web-peers.shop.svc';
+    // Deno's checkHost knows no wildcards.
+    const listed = certificate.subjectAltName.split(', ');
     for (const name of [...names.split(' '), 'localhost'])
-      assert.ok(certificate.checkHost(name), name);
+      assert.ok(listed.includes(`DNS:${name}`), name);
     assert.ok(certificate.checkIP('127.0.0.1'));
     const text = readFileSync(join(folder, 'all.yaml'), 'utf8');
     assert.not.match(text, /BEGIN|ca\.key/);

@@ -60,7 +60,9 @@ for (const more of [[], ['--algorithm', 'untold'], ['--seed', '7']]) {
 test('a site has nothing drawn, and the printed offer is below what it can draw', () =>
   inFolder({}, async (folder) => {
     assert.match((await configure(folder, RING, SITES)).stdout, '{"value":-1}');
-    assert.equal(parseEnv((await write(folder, RING))['node-ash.env']), {
+    // Deno's parseEnv returns an object without a prototype.
+    const variables = { ...parseEnv((await write(folder, RING))['node-ash.env']) };
+    assert.equal(variables, {
       HOSTNAME: 'ash',
       NEIGHBORS: 'elm=elm.example.org:50052,yew=yew.example.org:50052',
       ALGORITHM: 'default',
