@@ -123,7 +123,7 @@ same 'curl OfferValue without a token' '{"value": 5}' curl_offer 5
 stop_node
 
 # As its own seed, it founds a cluster, and so takes entries.
-JOIN=$net.6 PEER_HOST=$net.6 PEER_TOKEN=$peer_token REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" '' 7 11055
+JOIN=$net.6 PEER_HOST=$net.6 PEER_TOKEN=$peer_token REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" '' 7 11055 --host "$net.6"
 refused 'curl OfferValue needs the token' unauthenticated curl_offer -1
 refused 'grpcurl OfferValue needs the token' Unauthenticated call -d '{"value": -1}' "$net.6:11055" $offer
 refused 'grpcurl OfferValue needs a value' InvalidArgument call "${token[@]}" "$net.6:11055" $offer
