@@ -4,7 +4,6 @@ import { quoted } from '../base/text/index.ts';
 import { parseNamedAddress } from '../transport/names.ts';
 import { describeNearMisses, rejectNearMisses } from './near-misses.ts';
 import type { NodeServiceOptions } from './options.ts';
-import type { ServeOptions } from './serve-node.ts';
 import { validateOptions } from './settings.ts';
 import {
   DEFAULT_PORT,
@@ -109,7 +108,7 @@ export function readProgramOptions(
 export function readServeOptions(
   environment: Readonly<Record<string, unknown>>,
   ignored?: readonly string[],
-): ServeOptions {
+): NodeServiceOptions & { readonly port: number; readonly savesByDefault: boolean } {
   return { ...readProgramOptions(environment, ignored), savesByDefault: !environment.STATE_FILE };
 }
 
