@@ -45,9 +45,10 @@ export function applySeeds(saved: SavedMember, { seeds }: MemberSettings): Resto
   if (entries === undefined || cluster?.seeds === undefined) return saved;
   const isSaved = (seed: string) => cluster.seeds!.includes(seed);
   const isAtHome = seeds.length === 0 || seeds.map(locate).some(isSaved);
+  // Without an identity, it could not tell its members from others at their addresses.
   if (isAtHome && cluster.identities.length > 0) return saved;
   const writes = entries.writes.filter(([key]) => !key.startsWith(MEMBER_PREFIX));
-  if (writes.length === 0) return { hasMoved: true };
+  if (writes.length === 0) return {};
   // The heads would claim that it still has the members.
   return { entries: { writes, heads: [] }, cluster, hasMoved: true };
 }

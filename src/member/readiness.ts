@@ -130,10 +130,10 @@ export function createReadiness(
     return isDue ? search() : undefined;
   }
 
-  const hasEntries = () => identity.wasReady() && identity.conflict() === null;
+  const mayAnswer = () => identity.wasReady() && identity.conflict() === null;
 
   async function wait(end: number): Promise<void> {
-    while (!hasEntries()) {
+    while (!mayAnswer()) {
       throwIfStopping(stopping);
       if (identity.conflict() !== null || performance.now() >= end)
         throw new CallError(
@@ -155,7 +155,7 @@ export function createReadiness(
       while (problem !== null && performance.now() < Math.min(end, searchWaitedUntil)) await rest();
       return identity.conflict() ?? problem;
     },
-    waitForEntries: (deadline) => (hasEntries() ? undefined : wait(performance.now() + deadline)),
+    waitForEntries: (deadline) => (mayAnswer() ? undefined : wait(performance.now() + deadline)),
     respond({ note }) {
       if (problem === null) return {};
       if (note.identities.length > 0 && note.hash !== store.hash()) noteBacklog();
