@@ -76,7 +76,8 @@ needs(
     const shell = (line) => JSON.parse(execFileSync('sh', ['-c', line], { stdio: 'pipe' }));
     const offer = (value) => shell(curl.replace('"value":-1', `"value":${value}`)).value;
     assert.equal(shell(put), {});
-    assert.equal(shell(put.replace('/Put', '/Get')), { key: 'color', value: 'blue' });
+    const get = put.replace('/Put', '/Get').replace(',"value":"blue"', '');
+    assert.equal(shell(get), { key: 'color', value: 'blue' });
     assert.ok(offer(2 ** 31 - 1) > -1);
     assert.equal(shell(curl), { value: -1 });
     assert.ok((await fetch(/watch the nodes at (.*)/.exec(said.stderr)[1])).ok);
