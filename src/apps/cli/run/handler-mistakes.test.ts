@@ -57,12 +57,13 @@ test('with GOSSIP_THREADS=off, custom code runs in the main thread', () => {
     const search = [
       'fuzz',
       '--protocol=mine',
+      '--seed=1',
       `--protocols=${folder}`,
       `--diagram=${folder}/a.svg`,
     ];
     for (const args of [flagsFor(folder), search]) {
       const { stdout, stderr } = await gossipWith({ GOSSIP_THREADS: 'off' }, ...args);
-      assert.match(stdout + stderr, 'in thread 0');
+      assert.match(stdout + stderr, 'in thread 0', stdout + stderr);
     }
     assert.match((await gossipWithThreads(...flagsFor(folder))).stderr, /in thread [1-9]/);
   });
