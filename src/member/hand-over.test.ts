@@ -96,6 +96,20 @@ for (const [problem, save] of [
     }));
 }
 
+test('it does not wait for a save that has only its leave', () =>
+  withNetwork(async (network) => {
+    const storage = { load() {}, save() {} };
+    const a = await network.start('a', { join: ['b'], wasReady: true });
+    await network.start('b', { join: ['b'], storage, wasReady: true });
+    await a.put('saved', 'v');
+    await network.pass(3000);
+    storage.save = () => new Promise(() => {});
+    let isClosed = false;
+    void a.close().then(() => (isClosed = true));
+    await network.pass(100);
+    assert.ok(isClosed);
+  }));
+
 test('it waits for the save of a neighbor that keeps writing', () =>
   withNetwork(async (network) => {
     let saved = '';

@@ -20,7 +20,7 @@ export interface MemberStorage {
 }
 
 export interface Journal extends Saver {
-  /** Returns the position up to which the store would outlast a crash. */
+  /** Returns the position up to which the entries would outlast a crash. */
   savedPosition(): number;
   /** Saves first if a write might not be saved. The promise rejects with `unavailable`. */
   waitToWrite(): Promise<void> | undefined;
@@ -118,7 +118,7 @@ export function createJournal(
   return {
     save: () => (isNeeded() ? saver.save() : Promise.resolve(true)),
     findProblem: () => (isNeeded() ? saver.findProblem() : null),
-    savedPosition: () => (isNeeded() ? savedPosition : store.position()),
+    savedPosition: () => (store.hasEntries(savedPosition) ? savedPosition : store.position()),
     waitToWrite: () => (isDeferred || saver.findProblem() !== null ? saveFirst() : undefined),
   };
 }

@@ -34,8 +34,8 @@ export interface Store {
   readonly slots: ReadonlyMap<string, Slot>;
   position(): number;
   hash(): number;
-  /** Whether it holds a user's write, which may be a tombstone. */
-  hasEntries(): boolean;
+  /** Whether it has got a user's write, which may be a tombstone, after a position. Default: 0. */
+  hasEntries(after?: number): boolean;
   /** Returns the origins of its writes. */
   origins(): number[];
   /** Writes a value, or without one, a tombstone. */
@@ -81,7 +81,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
   let seq = 0;
   let high = 0;
   let low = 0;
-  let hasEntries = false;
+  let latestEntry = 0;
 
   /** Adds a write to the hash and to the count of its origin, or with -1, removes it. */
   function tally(write: Write, step: 1 | -1): void {
@@ -104,7 +104,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
       tally(replaced.write, -1);
       places.get(key)!.slot = null;
     }
-    hasEntries ||= !key.startsWith(MEMBER_PREFIX);
+    if (!key.startsWith(MEMBER_PREFIX)) latestEntry = position;
     slots.set(key, slot);
     places.set(key, place);
     log.push(place);
@@ -162,7 +162,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     read,
     position: () => position,
     hash: () => (high >>> 11) * 2 ** 32 + (low >>> 0),
-    hasEntries: () => hasEntries,
+    hasEntries: (after = 0) => latestEntry > after,
     origins: () => [...origins.keys()],
     subscribe: (listener) => void listeners.push(listener),
     write(key, value) {
