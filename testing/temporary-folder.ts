@@ -4,7 +4,8 @@ import { join } from 'node:path';
 
 const folders: string[] = [];
 process.once('exit', () => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+  // A node that is stopping may still save its state there.
+  for (const folder of folders) rmSync(folder, { recursive: true, maxRetries: 10, force: true });
 });
 
 /** Returns the path of a new folder, which is removed when this process exits. */
