@@ -18,8 +18,12 @@ const MAX_IDENTITIES = 16;
 export interface Identity {
   /** Returns the fields of each note. */
   describe(): NoteInit;
-  /** Decides whether to take a request, and if so, adopts its identities. */
-  admit(request: Opened): boolean;
+  /**
+   * Decides whether to take a request, and if so, adopts its identities.
+   *
+   * @param isThroughSeed whether either node has the other as a seed or a listed neighbor
+   */
+  admit(request: Opened, isThroughSeed: boolean): boolean;
   /**
    * Adopts the identities of a reply. Returns why it cannot, or null.
    *
@@ -33,6 +37,8 @@ export interface Identity {
   /** Whether it has been ready, in this start or an earlier one. */
   wasReady(): boolean;
   snapshot(): SavedCluster;
+  /** Returns a number that grows whenever the snapshot changes. */
+  revision(): number;
 }
 
 export interface Restored extends SavedMember {
@@ -59,20 +65,23 @@ export function createIdentity(
   { cluster: saved, hasMoved }: Restored,
   settings: MemberSettings,
 ): Identity {
-  const listed = new Set(settings.neighbors.map(({ name }) => name));
   let identities = saved?.identities ?? [];
   let wasReady = saved?.wasReady ?? false;
   let isMoving = hasMoved === true && identities.length > 0;
   let isReady = false;
   let conflict: string | null = null;
+  let revision = 0;
 
   const isShared = (theirs: number[]) => theirs.some((other) => identities.includes(other));
 
   function adopt(theirs: number[], isThroughSeed: boolean): void {
     const all = [...new Set([...identities, ...theirs])];
-    identities = all.sort((a, b) => a - b).slice(0, MAX_IDENTITIES);
+    const kept = all.sort((a, b) => a - b).slice(0, MAX_IDENTITIES);
     // Before it is ready, it may not have heard from its other seeds.
-    if (isThroughSeed && isReady) isMoving = false;
+    const settles = isMoving && isThroughSeed && isReady;
+    if (settles || kept.some((identity) => !identities.includes(identity))) revision++;
+    identities = kept;
+    if (settles) isMoving = false;
   }
 
   function noteConflict(other: string): void {
@@ -89,10 +98,9 @@ export function createIdentity(
 
   return {
     describe: () => ({ identities, moving: isMoving }),
-    admit(request) {
+    admit(request, isThroughSeed) {
       const { sender, note } = request;
       if (conflict !== null) return false;
-      const isThroughSeed = note.toSeed || listed.has(sender.name);
       const isForeign = note.identities.length > 0 && !isShared(note.identities);
       const admits = !isForeign || mayMerge(request, isThroughSeed);
       if (admits) adopt(note.identities, isThroughSeed);
@@ -108,12 +116,14 @@ export function createIdentity(
     },
     conflict: () => conflict,
     markReady() {
+      if (!wasReady || identities.length === 0) revision++;
       isReady = true;
       wasReady = true;
       // Members that found at the same time have the same records, and so agree.
       if (identities.length === 0) identities = [Math.min(origin, ...store.origins()) % 2 ** 32];
     },
     wasReady: () => wasReady,
+    revision: () => revision,
     snapshot() {
       // The next start must know that it has moved, too.
       const seeds = isMoving ? saved!.seeds : settings.seeds.map(locate);

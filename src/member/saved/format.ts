@@ -76,10 +76,14 @@ export function formatChanges(fields: object, writes: readonly Write[], sum: str
 
 function formatLine(fields: object, previous: string): Line {
   const json = JSON.stringify(fields);
+  const sum = computeSum(json, previous);
+  return { text: `${json.slice(0, -1)},"sum":"${sum}"}\n`, sum };
+}
+
+function computeSum(json: string, previous: string): string {
   const hash = createSha256();
   hash.update(previous + json);
-  const sum = bytesToHex(hash.digest().subarray(0, SUM_BYTES));
-  return { text: `${json.slice(0, -1)},"sum":"${sum}"}\n`, sum };
+  return bytesToHex(hash.digest().subarray(0, SUM_BYTES));
 }
 
 /**
@@ -120,7 +124,9 @@ export function parseSaved<Owner>(
     if (data === undefined) throw createDamageError(index + 2, place);
     return data;
   });
-  const saved = owner.and(SAVED).safeParse(further.reduce(replaceFields, state)).data;
+  const saved = owner
+    .and(SAVED)
+    .safeParse(further.reduce((all, fields) => Object.assign(all, fields), state)).data;
   if (saved?.entries === undefined) return saved ?? null;
   if (isTorn)
     log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`, {
@@ -135,15 +141,12 @@ export function parseSaved<Owner>(
   };
 }
 
-function replaceFields(state: object, fields: object): object {
-  return Object.assign(state, fields);
-}
-
 /** Returns the last sum. */
 function checkSums(lines: readonly unknown[], place: string): string {
   return lines.reduce<string>((previous, line, index) => {
     const { sum, ...fields } = toRecord(line);
-    if (sum !== formatLine(fields, previous).sum) throw createDamageError(index + 1, place);
+    if (sum !== computeSum(JSON.stringify(fields), previous))
+      throw createDamageError(index + 1, place);
     return sum;
   }, '');
 }

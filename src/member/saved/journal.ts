@@ -6,7 +6,7 @@ import type { Store } from '../store/store.ts';
 import { formatChanges, formatState, type Line, type SavedMember } from './format.ts';
 import { createSaver, isDiskFull, type Medium, type Saver } from './saver.ts';
 
-/** Appended lines may take as many characters as the state before them, and at least so many. */
+/** Appended lines may take about as many characters as the state before them, and at least so many. */
 const MIN_APPENDED = 64 * 1024;
 
 export interface MemberStorage {
@@ -56,7 +56,7 @@ export function createJournal(
   /** Nobody has asked for the default file, so it is created only for an entry. */
   let isDeferred = isStateFileDefault === true && saved === undefined;
 
-  const describeFields = () => JSON.stringify([payload?.value(), identity.snapshot()]);
+  const describeFields = () => `${payload?.value()} ${identity.revision()}`;
 
   async function commit(line: Line, send: (text: string) => unknown): Promise<void> {
     const next = { sum: line.sum, position: store.position(), fields: describeFields() };
@@ -82,29 +82,28 @@ export function createJournal(
     room = Math.max(line.text.length, MIN_APPENDED);
   }
 
-  function formatNext({ sum, position, fields }: End): Line {
-    const changed =
-      fields === describeFields() ? {} : { ...readOwner(), cluster: identity.snapshot() };
-    return formatChanges(changed, store.read(position, Infinity, () => true).writes, sum);
-  }
+  const listWrites = ({ position }: End) => store.read(position, Infinity, () => true).writes;
 
-  async function append(line: Line): Promise<void> {
+  async function append(after: End): Promise<void> {
+    const changed =
+      after.fields === describeFields() ? {} : { ...readOwner(), cluster: identity.snapshot() };
+    const line = formatChanges(changed, listWrites(after), after.sum);
     await commit(line, (text) => medium.append!(text));
     room -= line.text.length;
   }
 
   async function write(): Promise<void> {
     if (end === null || medium.append === undefined) return replace();
-    const line = formatNext(end);
-    if (line.text.length <= room)
-      return append(line).catch((error) => (isDiskFull(error) ? Promise.reject(error) : replace()));
+    const size = listWrites(end).reduce((sum, { value = '' }) => sum + value.length, 0);
+    if (size < room)
+      return append(end).catch((error) => (isDiskFull(error) ? Promise.reject(error) : replace()));
     try {
       await replace();
     } catch (error) {
       if (!isDiskFull(error)) throw error;
       // The disk may have room for the line, if not for a second copy.
-      room = 2 * Math.max(line.text.length, MIN_APPENDED);
-      await append(formatNext(end));
+      room = 2 * Math.max(size, MIN_APPENDED);
+      await append(end);
     }
   }
 

@@ -119,7 +119,8 @@ export function createWire(
       }
       // An empty reply shows the caller who is here.
       if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
-      if (!identity.admit(request)) return reply({ foreign: true });
+      const isThroughSeed = note.toSeed || listed.has(sender.name);
+      if (!identity.admit(request, isThroughSeed)) return reply({ foreign: true });
       store.merge(note.writes, sender);
       return reply({ ...respond(request), hash: store.hash() });
     },
