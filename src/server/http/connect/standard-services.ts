@@ -21,6 +21,7 @@ import {
 
 /** How often `Watch` looks at a status, in milliseconds. */
 const WATCH_INTERVAL = 250;
+const MAX_DELAY = 2 ** 31 - 1;
 
 type IsServing = (service: string) => Promise<boolean>;
 
@@ -28,12 +29,13 @@ type IsServing = (service: string) => Promise<boolean>;
  * Registers health and reflection for the services that the router has, so call it last.
  *
  * @param stopping aborted when the services are no longer SERVING
- * @param isServing resolves to whether a service is SERVING for the moment. The empty name stands for the process
+ * @param isServing resolves to whether a service is SERVING for the moment. The empty name stands for the process.
+ * Default: all are
  */
 export function standardServices(
   router: ConnectRouter,
   stopping: AbortSignal,
-  isServing: IsServing = async () => true,
+  isServing?: IsServing,
 ): void {
   const services = [...router.handlers.map(({ service }) => service), Health, ServerReflection];
   reflectionService(router, [...new Set(services.map(({ file }) => file))]);
@@ -50,13 +52,15 @@ function healthService(
   router: ConnectRouter,
   services: readonly string[],
   stopping: AbortSignal,
-  isServing: IsServing,
+  isServing?: IsServing,
 ): void {
   async function findStatus(service: string): Promise<Status> {
     if (service !== '' && !services.includes(service)) return Status.SERVICE_UNKNOWN;
-    return (await isServing(service)) && !stopping.aborted ? Status.SERVING : Status.NOT_SERVING;
+    const serves = (await isServing?.(service)) ?? true;
+    return serves && !stopping.aborted ? Status.SERVING : Status.NOT_SERVING;
   }
 
+  const interval = isServing ? WATCH_INTERVAL : MAX_DELAY;
   router.service(Health, {
     async check({ service }) {
       const status = await findStatus(service);
@@ -65,7 +69,7 @@ function healthService(
     },
     async *watch({ service }, { signal }) {
       const ended = AbortSignal.any([stopping, signal]);
-      for (let sent: Status | undefined; ; await sleep(WATCH_INTERVAL, ended)) {
+      for (let sent: Status | undefined; ; await sleep(interval, ended)) {
         signal.throwIfAborted();
         const isLast = stopping.aborted;
         const status = await findStatus(service);
