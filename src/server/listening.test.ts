@@ -36,6 +36,19 @@ needs(test, 'IPv6')('a server on all addresses accepts IPv4 and IPv6', async () 
   assert.equal(await reach(createServer(), ['127.0.0.1', '::1']), ['127.0.0.1', '::1']);
 });
 
+test('port 0 never selects the reserved port', async () => {
+  const reservedPort = await freePort();
+  const server = createServer();
+  const listen = server.listen.bind(server);
+  // The system's first choice.
+  const choices = [reservedPort];
+  server.listen = (options) => listen({ ...options, port: choices.pop() ?? 0 });
+  const port = await listenOn(server, { host: '127.0.0.1', port: 0, reservedPort }, '');
+  const bound = server.address().port;
+  server.close();
+  assert.equal([choices, port === reservedPort, port], [[], false, bound]);
+});
+
 test('an IPv6 address may have brackets', async () => {
   const server = createServerWithoutIPv6();
   await listenOn(server, { host: '[::]', port: 0 }, '').finally(() => server.close());

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type ListenOptions, type Server } from 'node:net';
 import { inputError, type Message, msg, setting } from '../base/errors/index.ts';
-import { type Address, formatAddress, removeBrackets } from './address.ts';
+import { formatAddress, removeBrackets } from './address.ts';
 
 /** All addresses of a machine: those of IPv6 and IPv4, or only the latter if the kernel has no IPv6. */
 export const ANY_ADDRESS = '::';
@@ -11,6 +11,8 @@ export interface Listening {
   readonly host?: string;
   /** 0 selects a free port. */
   readonly port: number;
+  /** A port that 0 must not select, because this process is about to listen on it. */
+  readonly reservedPort?: number;
 }
 
 /** The servers of this process that listen, each with the flag or variable that sets its port. */
@@ -25,17 +27,23 @@ const ownServers = new Map<Server, Message>();
  */
 export async function listenOn(
   server: Server,
-  { host, port }: Listening,
+  listening: Listening,
   portSetting: Message,
   hostSetting = setting('host'),
 ): Promise<number> {
+  const { host, port, reservedPort } = listening;
   await bind(server, { port, host: host && removeBrackets(host), backlog: 4096 }).catch((error) => {
     throw inputError(listenProblem(error, host, port, portSetting, hostSetting), { cause: error });
   });
+  const address = server.address();
+  const bound = address !== null && typeof address === 'object' ? address.port : port;
+  if (port === 0 && bound === reservedPort) {
+    await once(server.close(), 'close');
+    return listenOn(server, listening, portSetting, hostSetting);
+  }
   ownServers.set(server, portSetting);
   server.once('close', () => ownServers.delete(server));
-  const address = server.address();
-  return address !== null && typeof address === 'object' ? address.port : port;
+  return bound;
 }
 
 /**
@@ -111,7 +119,7 @@ function explainDenial(port: number): string {
  *
  * @throws GossipError `input` if it cannot listen on the address
  */
-export async function listenForPeers(address: Address): Promise<Server> {
+export async function listenForPeers(address: Listening): Promise<Server> {
   const server = createServer();
   await listenOn(server, address, setting('peerPort'));
   // Ignore errors of individual connections, because their peers retry.

@@ -74,6 +74,7 @@ export interface PeerTransport {
 export interface PeerSettings extends Contacts {
   readonly name: string;
   readonly period?: string;
+  readonly port?: number;
   readonly peerHost?: string;
   readonly peerPort?: number;
   readonly peerFraming?: boolean;

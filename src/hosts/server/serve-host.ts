@@ -52,7 +52,11 @@ export interface ServedHost {
  */
 export async function serveHost(options: HostOptions): Promise<ServedHost> {
   const { host: address, token, credentials, code, version, allowOrigins, log, spell } = options;
-  const peers = await listenForPeers({ host: address, port: options.peerPort });
+  const peers = await listenForPeers({
+    host: address,
+    port: options.peerPort,
+    reservedPort: options.port,
+  });
   const peerAddress = reachableAddress(peers);
   const peerPort = Number(peerAddress.slice(peerAddress.lastIndexOf(':') + 1));
   const stopping = new AbortController();

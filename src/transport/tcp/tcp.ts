@@ -101,7 +101,8 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
       const createServer = () => createTcpServer(respond, budget, startMessage);
       const servers = [createServer()];
       const [{ server }] = servers;
-      const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
+      const host = settings.peerHost ?? (await findPeerHost(settings));
+      const address = { host, port, reservedPort: settings.port };
       port = await listenOn(server, address, nameOption('peerPort'), nameOption('peerHost'));
       const bound = (server.address() as AddressInfo).address;
       listensOnAll = isWildcard(bound);
