@@ -8,6 +8,7 @@ import type { Identity } from './identity.ts';
 import type { Neighbors } from './membership/neighbors.ts';
 import type { Peer } from './peer.ts';
 import type { Repair } from './repair.ts';
+import { createRoundTrips, type RoundTrips } from './round-trips.ts';
 import type { Payload } from './settings.ts';
 import type { Store } from './store/store.ts';
 import type { NoteInit, Opened } from './wire/seal.ts';
@@ -15,7 +16,11 @@ import type { Wire } from './wire/wire.ts';
 
 type Outcome = PeerReply<Opened>;
 
-/** Once the member is stopping, its open calls are abandoned, and only `toLeave` makes one. */
+/** Each call to a frozen peer holds a connection until its deadline, which is many turns if the period is short. */
+const MAX_OPEN_PROBES = 4;
+const STOPPING: Outcome = { kind: 'unreachable', reason: 'this node is stopping' };
+
+/** Once the member is stopping, its open calls are abandoned, and only those with a signal are made. */
 export interface Calls {
   readonly counters: Counters;
   /** Calls a neighbor, unless a call to it is open. With writes, it is a broadcast. */
@@ -25,7 +30,12 @@ export interface Calls {
   /** Leaves the payload out, which only turns may spread. */
   toCatchUp(peer: Peer): Promise<Outcome>;
   toLeave(peer: Peer, signal: AbortSignal): Promise<Outcome>;
+  /** Sends one note, without the payload, and even if a call to the peer is open. */
+  tell(peer: Peer, fields: NoteInit, signal?: AbortSignal): Promise<Outcome>;
+  /** Like `tell`, but fails at once if several probes of the peer are open. */
+  probe(peer: Peer, fields?: NoteInit): Promise<Outcome>;
   isOpen(peer: Peer): boolean;
+  readonly patience: RoundTrips['patience'];
   /** Adds a listener for each call that ends before the member stops. */
   onEnd(listener: (peer: Peer, outcome: Outcome) => void): void;
   /** Takes the payload of a request, and returns that of the reply. */
@@ -48,15 +58,26 @@ export function createCalls(
   contact?: () => string | undefined,
 ): Calls {
   const counters = createCounters();
-  const open = new Map<Peer, AbortController>();
+  const open = new Set<Peer>();
+  const probes = new WeakMap<Peer, number>();
+  const aborts = new Set<AbortController>();
+  const trips = createRoundTrips();
   const listeners: Parameters<Calls['onEnd']>[0][] = [];
+
+  async function send(peer: Peer, fields: NoteInit, signal: AbortSignal): Promise<Outcome> {
+    const begin = performance.now();
+    const outcome = await wire.send(peer, fields, signal);
+    if (outcome.kind === 'reply') trips.add(peer, performance.now() - begin);
+    return outcome;
+  }
 
   /** Resolves to the first reply. */
   async function call(peer: Peer, fields: NoteInit, signal: AbortSignal): Promise<Outcome> {
     const compares = fields.writes === undefined;
     const position = store.position();
     const hash = store.hash();
-    const reply = await wire.send(peer, { ...fields, compares, contact: contact?.() }, signal);
+    const pulled = compares ? repair.pulled(peer) : 0;
+    const reply = await send(peer, { ...fields, compares, pulled, contact: contact?.() }, signal);
     if (reply.kind !== 'reply') return reply;
     const { note } = reply.message;
     if (note.hash === hash) repair.skip(peer, { pulled: note.position, pushed: position });
@@ -65,13 +86,32 @@ export function createCalls(
     return repairs ? repair.run(peer, reply.message, signal) : reply;
   }
 
-  async function whileOpen(peer: Peer, make: (signal: AbortSignal) => Promise<Outcome>) {
+  async function untilStop(peer: Peer, make: (signal: AbortSignal) => Promise<Outcome>) {
+    if (stopping.aborted) return STOPPING;
     const abort = new AbortController();
-    open.set(peer, abort);
+    aborts.add(abort);
     const outcome = await make(abort.signal);
-    open.delete(peer);
+    aborts.delete(abort);
     if (!stopping.aborted) for (const listener of listeners) listener(peer, outcome);
     return outcome;
+  }
+
+  function whileOpen(peer: Peer, make: (signal: AbortSignal) => Promise<Outcome>) {
+    return untilStop(peer, async (signal) => {
+      open.add(peer);
+      const outcome = await make(signal);
+      open.delete(peer);
+      return outcome;
+    });
+  }
+
+  function tell(peer: Peer, fields: NoteInit, signal?: AbortSignal): Promise<Outcome> {
+    if (signal !== undefined) return send(peer, fields, signal);
+    return untilStop(peer, async (signal) => {
+      const outcome = await send(peer, fields, signal);
+      if (!signal.aborted) neighbors.report(peer, outcome);
+      return outcome;
+    });
   }
 
   function takePayload(partner: string, outcome: Outcome, sent?: number): Outcome {
@@ -93,26 +133,32 @@ export function createCalls(
   }
 
   stopping.addEventListener('abort', () => {
-    for (const abort of open.values()) abort.abort();
+    for (const abort of aborts) abort.abort();
   });
   return {
     counters,
     async toNeighbor(peer, writes) {
-      if (open.has(peer) || stopping.aborted) return;
+      if (open.has(peer)) return;
       await whileOpen(peer, (signal) => exchange(peer, signal, writes));
     },
     async toStranger(peer) {
-      if (stopping.aborted) return null;
       const value = payload?.value();
       const outcome = await whileOpen(peer, (signal) => call(peer, { value }, signal));
       return outcome.kind === 'reply' || stopping.aborted ? null : outcome.reason;
     },
-    toCatchUp: async (peer) =>
-      stopping.aborted
-        ? { kind: 'unreachable', reason: 'this node is stopping' }
-        : whileOpen(peer, (signal) => call(peer, {}, signal)),
+    toCatchUp: (peer) => whileOpen(peer, (signal) => call(peer, {}, signal)),
     toLeave: (peer, signal) => call(peer, { value: payload?.value() }, signal),
+    tell,
+    async probe(peer, fields = {}) {
+      const count = probes.get(peer) ?? 0;
+      if (count === MAX_OPEN_PROBES) return { kind: 'unreachable', reason: 'it is not answering' };
+      probes.set(peer, count + 1);
+      const outcome = await tell(peer, fields);
+      probes.set(peer, probes.get(peer)! - 1);
+      return outcome;
+    },
     isOpen: (peer) => open.has(peer),
+    patience: trips.patience,
     onEnd: (listener) => void listeners.push(listener),
     respond({ sender, note }) {
       if (note.value === undefined || note.repair !== undefined) return {};

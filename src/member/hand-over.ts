@@ -46,10 +46,10 @@ export function createHandOver(
   }
 
   async function run(deadline: number): Promise<number> {
-    const listed = membership.leave();
+    const over = new AbortController();
+    const listed = membership.leave(over.signal);
     const end = store.position();
     const countAfter = (position: number) => store.read(position, Infinity, isEntry).writes.length;
-    const over = new AbortController();
     const ended = Promise.withResolvers<void>();
     const timers = [setTimeout(ended.resolve, deadline)];
     let handed = countAfter(0) === 0 ? end : 0;

@@ -1,10 +1,11 @@
 /** Assembles a member. Each part is built from earlier ones only, and subscribes to what it needs of them. */
-import type { Counters, PeerTransport, SealedMessage } from '../transport/transport.ts';
-import { createBroadcast } from './broadcast.ts';
+import { parseNamedAddress } from '../transport/names.ts';
+import type { ConnectedTransport, Counters, SealedMessage } from '../transport/transport.ts';
 import { createCalls } from './calls.ts';
 import { createHandOver } from './hand-over.ts';
 import { applySeeds, createIdentity } from './identity.ts';
 import { createGraph } from './membership/graph.ts';
+import { createMemberList, type Members } from './membership/member-list.ts';
 import { createMembers } from './membership/members.ts';
 import { createNeighbors, type Neighbors } from './membership/neighbors.ts';
 import type { ResolveSeed } from './membership/seeds.ts';
@@ -21,7 +22,7 @@ import { createWire } from './wire/wire.ts';
 
 export interface Surroundings {
   /** The member only sends on it. Its owner listens, and passes each request to `answer`. */
-  readonly transport: PeerTransport;
+  readonly transport: ConnectedTransport;
   readonly resolveSeed: ResolveSeed;
   readonly choice: PartnerChoice;
   /** The time between its turns, in milliseconds. Default: unknown. */
@@ -33,6 +34,7 @@ export interface Surroundings {
 
 export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
   readonly entries: Entries;
+  readonly members: Members;
   readonly counters: Counters;
   /** It saves after each call. Whoever writes an entry must await a save before acknowledging that. */
   readonly saver?: Saver;
@@ -77,31 +79,39 @@ export function createMember(
   const lower = { store, identity, wire, repair, neighbors, stopping };
   // Those that join read each other's addresses from the store.
   const calls = createCalls(lower, payload, joins ? undefined : wire.contact);
-  const parts = { ...lower, calls };
+  const list = createMemberList(settings);
+  const parts = { ...lower, calls, list, broadcasts: { count: 0 } };
   const membership = joins
     ? createMembers(parts, resolveSeed, settings)
     : createGraph(parts, choice, settings);
-  const partners = createPartners(choice, neighbors, calls);
+  const partners = createPartners(choice, parts, membership, payload);
   const readiness = createReadiness(parts, membership, period, settings);
-  const broadcast = createBroadcast(parts, membership);
   const handOver = createHandOver(parts, membership);
   const saver =
     storage && createJournal({ ...storage, saved }, { store, identity, payload }, settings);
+  let contact: string | undefined;
   calls.onEnd(() => void saver?.save());
+  calls.onEnd(showOwnAddress);
 
   function respond(request: Opened): NoteInit {
     partners.onRequest(request);
-    broadcast.onRequest(request);
     if (stopping.aborted) handOver.onRequest(request);
-    const callsBack = !stopping.aborted && membership.onRequest(request);
+    const ofMembership = stopping.aborted ? {} : membership.respond(request);
     const unsaved = saver ? store.position() - saver.savedPosition() : 0;
     return {
       ...calls.respond(request),
       ...repair.respond(request),
       ...readiness.respond(request),
-      callsBack,
+      ...ofMembership,
       unsaved,
     };
+  }
+
+  /** The transport learns this node's address from its connections. */
+  function showOwnAddress(): void {
+    if (wire.contact() === contact) return;
+    contact = wire.contact();
+    list.show({ name, address: parseNamedAddress(contact!)?.address }, 'alive');
   }
 
   function waitToWrite(): Promise<void> | undefined {
@@ -110,27 +120,33 @@ export function createMember(
 
   return {
     entries: createEntries(store, stopping, settings),
+    members: list,
     counters: calls.counters,
     saver,
     failures: neighbors.failures,
     answeredAt: neighbors.answeredAt,
     countWrites: store.position,
-    countBroadcasts: broadcast.count,
+    countBroadcasts: () => parts.broadcasts.count,
     lastPartner: partners.last,
     checkReadiness: readiness.check,
     waitToRead: (deadline = CALL_WAIT) => readiness.waitForEntries(deadline),
     waitToWrite,
     start() {
+      showOwnAddress();
       membership.start();
       void readiness.poll();
     },
-    takeTurn: () => Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.poll()]),
+    takeTurn() {
+      list.expire();
+      return Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.poll()]);
+    },
     answer(message) {
       const reply = wire.answer(message, respond);
       if (reply === null) {
         calls.counters.refused++;
         return null;
       }
+      showOwnAddress();
       // Transports expect the reply at once.
       void saver?.save();
       void readiness.poll();

@@ -2,7 +2,12 @@
 
 import type { EmbeddedNode, NodeServiceOptions } from '../node/options.ts';
 import { createService, WEB_PLATFORM } from '../node/service.ts';
-import type { PeerMessage, PeerReply, PeerTransport } from '../transport/transport.ts';
+import type {
+  ConnectedTransport,
+  PeerMessage,
+  PeerReply,
+  PeerTransport,
+} from '../transport/transport.ts';
 import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
 import { withReadyState } from './saved/ready-state.fixture.ts';
 import { inVirtualTime, type Owner, type VirtualTime } from './virtual-time.fixture.ts';
@@ -43,10 +48,14 @@ export function withNetwork<Result>(use: (network: Network) => Promise<Result>, 
 function createNetwork(time: VirtualTime) {
   const hosts = new Map<string, { owner: Owner; answer: Parameters<PeerTransport['listen']>[1] }>();
   const wire: Owner = { skew: 0 };
+  /** The hosts whose ports refuse connections. */
+  const closedPorts = new Set<string>();
+  const closeListeners = new Map<Owner, (address: string) => void>();
   const network = {
     ...time,
     start,
     deliver,
+    kill,
     sent: [] as Sent[],
     /** Whether a request vanishes. Replies pass, as through a firewall. */
     isCut: (_from: string, _to: string): boolean => false,
@@ -66,6 +75,15 @@ function createNetwork(time: VirtualTime) {
     return time.runAs(host.owner, () => host.answer(message));
   }
 
+  /** Ends a process as `kill -9` does: the others see its connections close, and its port. `isDead` alone shows neither. */
+  function kill(node: TestNode): void {
+    node.isDead = true;
+    const [host] = hosts.entries().find(([, { owner }]) => owner === node) ?? [];
+    if (host === undefined) return;
+    closedPorts.add(host);
+    for (const [owner, onClose] of closeListeners) time.schedule(owner, () => onClose(host), 10);
+  }
+
   function exchange(owner: Owner, request: Sent): Promise<PeerReply> {
     const { promise, resolve } = Promise.withResolvers<PeerReply>();
     const timer = setTimeout(() => resolve({ kind: 'lost', reason: 'late' }), EXCHANGE_DEADLINE);
@@ -79,12 +97,21 @@ function createNetwork(time: VirtualTime) {
     }
     network.sent.push(request);
     if (network.isCut(request.from, request.to)) return promise;
-    transmit(wire, request.message, () => {
+    transmit(wire, request.message, function arrive() {
+      const pause = (hosts.get(request.to)?.owner.pausedUntil ?? 0) - time.now();
+      if (pause > 0) return void time.schedule(wire, arrive, pause);
       const message = deliver(request);
+      const isClosed = closedPorts.has(request.to);
       transmit(owner, message, () => {
         clearTimeout(timer);
         if (message) resolve({ kind: 'reply', message });
-        else resolve({ kind: 'unreachable', reason: 'refused', isRefused: message === null });
+        else
+          resolve({
+            kind: 'unreachable',
+            reason: 'refused',
+            isRefused: message === null,
+            isClosed,
+          });
       });
     });
     return promise;
@@ -93,9 +120,14 @@ function createNetwork(time: VirtualTime) {
   async function start(name: string, given: TestOptions): Promise<TestNode> {
     const { host = name, skew = 0, wasReady, ...options } = given;
     const owner = { name, skew, lines: [] as string[] };
-    const transport: PeerTransport = {
+    const transport: ConnectedTransport = {
+      connections: {
+        onClose: (listener) => closeListeners.set(owner, listener),
+        advertiseAsSeenBy() {},
+      },
       async listen(_, answer) {
         hosts.set(host, { owner, answer });
+        closedPorts.delete(host);
         return { close: async () => void hosts.delete(host) };
       },
       exchange: (neighbor, message, _, address) =>
@@ -110,6 +142,7 @@ function createNetwork(time: VirtualTime) {
     return Object.assign(owner, node, {
       put: (key: string, value: string) => time.runAs(owner, () => node.put(key, value)),
       delete: (key: string) => time.runAs(owner, () => node.delete(key)),
+      setTags: (tags) => time.runAs(owner, () => node.setTags(tags)),
       ready: () => time.runAs(owner, node.ready),
       close: () => time.runAs(owner, node.close),
     });

@@ -7,6 +7,7 @@ import type { NamedAddress } from '../transport/names.ts';
 export interface Peer extends NamedAddress {
   /** A seed may have any name. */
   readonly isSeed?: boolean;
+  readonly zone?: string;
 }
 
 export function createPeer({ name, address }: NamedAddress): Peer {
@@ -14,7 +15,7 @@ export function createPeer({ name, address }: NamedAddress): Peer {
 }
 
 /** Removes up to so many random peers from a list, and returns them. */
-export function drawPeers(peers: Peer[], count: number): Peer[] {
+export function drawPeers<Drawn extends Peer>(peers: Drawn[], count: number): Drawn[] {
   const take = () => peers.splice(Math.floor(Math.random() * peers.length), 1);
   return Array.from({ length: count }, take).flat();
 }

@@ -1,7 +1,7 @@
 /**
  * Anti-entropy. The caller pushes pages of its log and pulls pages of the callee's, each from where the last call got
  * to, and without what the receiver's heads cover. Only the caller remembers how far that is, and only from replies,
- * which cannot be replayed.
+ * which cannot be replayed. Each side sends only the heads that have changed since then, so former members cost nothing.
  */
 import type { Head } from '../base/gen/gossip/v1/note_pb.ts';
 import type { PeerReply } from '../transport/transport.ts';
@@ -34,6 +34,8 @@ export interface Repair {
   /** Notes that the two stores were equal at these positions. */
   skip(peer: Peer, positions: Omit<Cursor, 'origin'>): void;
   pushed(peer: Peer): number;
+  /** Returns `Note.pulled`. */
+  pulled(peer: Peer): number;
   /** Returns what the reply to a request says about the store. */
   respond(request: Opened): NoteInit;
 }
@@ -52,10 +54,15 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
     return cursor;
   }
 
+  /** A lower position only brings more heads. */
+  const pulledFrom = (peer: Peer) => Math.min(cursorOf(peer).pulled, 2 ** 32 - 1);
+
   const exchangePages: Repair['run'] = async (peer, first, signal) => {
     const { origin } = first.sender;
     const cursor = cursorOf(peer);
     const end = store.position();
+    const { pushed } = cursor;
+    const pulled = pulledFrom(peer);
     let { note } = first;
     for (let size = FIRST_PAGE_BYTES; ; size = MAX_PAGE_BYTES) {
       const pushes = !note.catchingUp || stopping.aborted;
@@ -68,7 +75,11 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
         : { writes: [], through: cursor.pushed };
       const complete = through === store.position();
       const repair = { origin, after: cursor.pulled, maxBytes: pulls ? size : 0, complete };
-      const reply = await wire.send(peer, { writes, heads: store.heads(), repair }, signal);
+      const reply = await wire.send(
+        peer,
+        { writes, heads: store.heads(pushed), pulled, repair },
+        signal,
+      );
       if (reply.kind !== 'reply') return reply;
       if (cursorOf(peer) !== cursor) return { kind: 'lost', reason: 'it has restarted' };
       note = reply.message.note;
@@ -79,9 +90,9 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
     }
   };
 
-  function readPage({ sender, note: { repair, heads, compares, hash } }: Opened): NoteInit {
+  function readPage({ sender, note: { repair, heads, compares, hash, pulled } }: Opened): NoteInit {
     if (repair === undefined)
-      return { heads: compares && hash !== store.hash() ? store.heads() : [] };
+      return { heads: compares && hash !== store.hash() ? store.heads(pulled) : [] };
     if (repair.origin !== wire.origin) return {};
     if (repair.complete) store.adopt(heads);
     const maxBytes = Math.min(repair.maxBytes, MAX_PAGE_BYTES);
@@ -89,7 +100,7 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
       maxBytes === 0
         ? { through: repair.after }
         : store.read(repair.after, maxBytes, lacking(sender.origin, heads));
-    return { ...page, heads: store.heads() };
+    return { ...page, heads: store.heads(pulled) };
   }
 
   return {
@@ -100,6 +111,7 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
     },
     skip: (peer, positions) => void Object.assign(cursorOf(peer), positions),
     pushed: (peer) => cursorOf(peer).pushed,
+    pulled: pulledFrom,
     respond: (request) => ({
       ...readPage(request),
       position: store.position(),

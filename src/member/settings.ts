@@ -6,6 +6,8 @@ export interface MemberSettings extends PeerSettings {
   /** With a custom one, a name alone is an address. */
   readonly transport?: PeerTransport;
   readonly founder?: string;
+  readonly zone?: string;
+  readonly tags?: Readonly<Record<string, string>>;
   readonly stateFile?: string;
   /** Whether nobody has asked for `stateFile`. */
   readonly isStateFileDefault?: boolean;
@@ -21,6 +23,8 @@ export function namePlace({ stateFile, nameOption }: MemberSettings): string {
 export interface PartnerChoice {
   /** Returns the name of a neighbor, or an empty string. */
   pick(): string;
+  /** Is called in place of `pick` in a turn that needs no partner. */
+  rest(): void;
   /** Is called if a neighbor does not answer. */
   miss(neighbor: string): void;
   /** Is called when the neighbors change. At first, they are those of the settings. */

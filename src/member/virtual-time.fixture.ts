@@ -7,6 +7,8 @@ import { deriveKey, sequence } from '../base/random/index.ts';
 export interface Owner {
   skew: number;
   isDead?: boolean;
+  /** Until this time, its timers wait. */
+  pausedUntil?: number;
 }
 
 /** The time of a test, in milliseconds. */
@@ -31,8 +33,10 @@ export async function inVirtualTime<Result>(
   let current: Owner = { skew: 0 };
   let now = 0;
 
-  function schedule(owner: Owner, act: () => void, delay = 0) {
-    const event = { at: now + Math.max(delay, 1), owner, act };
+  const schedule = (owner: Owner, act: () => void, delay = 0) =>
+    insert({ at: now + Math.max(delay, 1), owner, act });
+
+  function insert(event: (typeof events)[number]) {
     events.splice(events.findLastIndex(({ at }) => at <= event.at) + 1, 0, event);
     return event;
   }
@@ -46,9 +50,14 @@ export async function inVirtualTime<Result>(
     const end = now + duration;
     await setImmediate();
     while (events[0]?.at <= end) {
-      const { at, owner, act } = events.shift()!;
+      const event = events.shift()!;
+      const { at, owner, act } = event;
       if (act === null || owner.isDead) continue;
       now = at;
+      if (at < (owner.pausedUntil ?? 0)) {
+        insert(Object.assign(event, { at: owner.pausedUntil! }));
+        continue;
+      }
       runAs(owner, act);
       await setImmediate();
     }

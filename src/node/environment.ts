@@ -11,6 +11,7 @@ import {
   namesParameter,
   OPTION_VARIABLES,
   parseParameters,
+  parseTags,
 } from './variables.ts';
 
 const KNOWN = Object.keys(NODE_VARIABLES.shape);
@@ -84,8 +85,19 @@ export function readNodeOptions(
       problems.push(`${variable} and PARAMETERS both set ${name}: remove one of them`);
   }
 
+  // Other programs use these two names too.
+  const { ZONE, TAGS } =
+    variables.JOIN || variables.GOSSIP_PERIOD ? variables : NODE_VARIABLES.parse({});
+  const tags = TAGS && parseTags(TAGS);
+  if (tags === null)
+    problems.push(
+      `TAGS is ${quoted(TAGS!.join())}: it must name each key once, with its value, as in role=web,port=80`,
+    );
+
   const given = toOptions(parameters ?? {}, {
     ...variables,
+    ZONE,
+    TAGS: tags ?? undefined,
     GRPC_PORT: variables.GRPC_PORT ?? DEFAULT_PORT,
     NODE_VALUE: RANDOM_INITIALIZATION === true ? undefined : NODE_VALUE,
     GOSSIP_TOKEN: GOSSIP_TOKEN || undefined,

@@ -7,7 +7,17 @@ import { isServiceLink } from '../server/address.ts';
 type Environment = Readonly<Record<string, unknown>>;
 
 /** Variables of other programs that look like typos of ours. npm sets NODE. */
-const UNRELATED = ['NODE', 'NODEJS', 'FLAVOR', 'FACTORY', 'SPEED', 'SED', 'PR_TOKEN'];
+const UNRELATED = [
+  'NODE',
+  'NODEJS',
+  'FLAVOR',
+  'FACTORY',
+  'SPEED',
+  'SED',
+  'PR_TOKEN',
+  'TAG',
+  'ZONES',
+];
 /** Two edits turn a shorter name into another word, such as FACTOR into FAVOR. */
 const MIN_LENGTH_FOR_TWO_EDITS = 7;
 

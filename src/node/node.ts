@@ -66,6 +66,8 @@ export interface GossipNode extends Pick<Picker, 'lastPick'> {
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. Empty if it has none. */
   pick(): string;
+  /** Takes the next turn without a pick. */
+  rest(): void;
   /** Returns the neighbor of the next `pick`, or undefined if an exchange before it could change the weights. */
   nextPartner(): string | undefined;
   /**
@@ -109,7 +111,7 @@ export function createNode(
   weights: NodeWeights,
   restored?: NodeSnapshot,
 ): GossipNode {
-  const { name, log, period } = settings;
+  const { name, log, period, repetitions, graphHash, index } = settings;
   const firstNeighbors = settings.neighbors.map((neighbor) => neighbor.name);
   const { executions } = weights;
   const seed = settings.seed ?? restored?.seed ?? drawSeed();
@@ -166,7 +168,6 @@ export function createNode(
     picker.begin(repetition, history.latest());
   }
 
-  const { repetitions, graphHash, index } = settings;
   configure(restored?.simulation ?? { repetitions, graphHash, index });
   if (restored !== undefined) restore(restored);
   let changedAt = Date.now();
@@ -223,9 +224,9 @@ export function createNode(
       round++;
       return neighbors.length === 0 ? '' : neighbors[picker.pick(round, history.latest())];
     },
+    rest: () => void round++,
     lastPick: () => picker.lastPick(),
     nextPartner: () => neighbors[picker.predict(round + 1) ?? -1],
-
     miss: (partner) => picker.miss(slots.get(partner)!),
 
     meet(partner, value, sent) {

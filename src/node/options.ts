@@ -1,3 +1,4 @@
+import type { MemberChange, MemberInfo } from '../member/membership/member-list.ts';
 import type { NodeStorage } from '../member/saved/saver.ts';
 import type { Measure, Strategy } from '../strategies/strategy.ts';
 import type { PeerTransport } from '../transport/transport.ts';
@@ -14,7 +15,7 @@ export interface NodeServiceOptions {
   readonly neighbors?: readonly string[];
   /**
    * In place of `neighbors`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this
-   * node. The node joins their cluster, in which all members are neighbors. It implies a `period` of 1 s.
+   * node. The node joins their cluster, and picks its neighbors itself. It implies a `period` of 1 s.
    */
   readonly join?: readonly string[];
   /** With `join`: the name of the only node that may found a cluster while a seed does not answer. Default: any node. */
@@ -24,6 +25,10 @@ export interface NodeServiceOptions {
    * its connections to them have.
    */
   readonly advertise?: string;
+  /** The zone of a node with a period, such as `eu-west-1a`. With `join`, a write enters each other zone once. */
+  readonly zone?: string;
+  /** What a node with a period tells the other members about itself: at most 512 bytes as `key=value,key=value`. */
+  readonly tags?: Readonly<Record<string, string>>;
   /** The strategy that picks partners, with `_memory` or `_complex_memory` if wanted. Default: `default`. */
   readonly algorithm?: string;
   /** The parameters of the algorithm. A list is a sweep: see `repetitions`. */
@@ -75,7 +80,7 @@ export interface NodeServiceOptions {
   readonly allowOrigins?: readonly string[];
   /**
    * If set, calls must send it in the header `gossip-token`. Health checks, metrics and exchanges do not. Without it, a
-   * fetch handler refuses `OfferValue` and `EntryService`, and with a period, `StopApplication`.
+   * fetch handler refuses `OfferValue`, `EntryService` and `MemberService`, and with a period, `StopApplication`.
    */
   readonly token?: string;
   /**
@@ -108,8 +113,8 @@ export interface NodeServiceOptions {
 
 /**
  * A running node that your program can use directly. `put`, `delete`, `offer` and `gossip` resolve once the state is
- * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries need a period.
- * `put` and `delete` first wait up to 7 s for `ready`, and then reject likewise.
+ * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries, tags and
+ * statuses need a period. `put` and `delete` first wait up to 7 s for `ready`, and then reject likewise.
  */
 export interface EmbeddedNode {
   /** Answers calls in gRPC-web and Connect, and /healthz and /readyz. On Node and Deno, it also answers /metrics. */
@@ -134,8 +139,19 @@ export interface EmbeddedNode {
   readonly delete: (key: string) => Promise<void>;
   /** Returns a copy of the entries, or of those whose keys begin with a prefix, in the order of their keys. */
   readonly entries: (prefix?: string) => Map<string, string>;
-  /** Returns the sorted names of this node and its current neighbors. With `join`, these are all members. */
+  /** Returns the sorted names of the members that are alive or suspect. In a graph, those are this node and its neighbors. */
   readonly members: () => string[];
+  /** Returns all members that this node knows, also those that have failed or left, in the order of their names. */
+  readonly listMembers: () => MemberInfo[];
+  /**
+   * Yields the current members, and then each change. It ends when the node closes or the signal aborts, and throws
+   * `failed` if its reader falls 16,384 changes behind.
+   */
+  readonly watchMembers: (options?: {
+    readonly signal?: AbortSignal;
+  }) => AsyncIterable<MemberChange>;
+  /** Replaces all tags of this node, until it restarts. Rejects with `input` if they are invalid. */
+  readonly setTags: (tags: Readonly<Record<string, string>>) => Promise<void>;
   /** Returns the current value. */
   readonly value: () => number;
   /** Offers an int32, which the node keeps if it is smaller. Resolves to the value afterward. */

@@ -1,9 +1,12 @@
 import { GossipError, inputError } from '../base/errors/index.ts';
+import { isPresent, type MemberChange } from '../member/membership/member-list.ts';
 import type { Entries } from '../member/store/entries.ts';
 import { CallError } from '../server/call-error.ts';
 import { fetchHandler } from '../server/http/connect/fetch.ts';
 import { createAlgorithms } from '../strategies/algorithms.ts';
 import { postWithFetch } from '../transport/http.ts';
+import type { NodeController } from './controller/controller.ts';
+import { followMembers } from './members/member-service.ts';
 import { checkStateFile, openNode, type Platform } from './open-node.ts';
 import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { checkValue, resolveOptions } from './settings.ts';
@@ -101,8 +104,31 @@ export async function createService(
     get: (key) => read((entries) => entries.find(key))?.write.value,
     entries: (prefix = '') =>
       read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),
-    members: () => [settings.name, ...controller.node.neighbors()].sort(),
+    members() {
+      if (settings.period === undefined)
+        return [settings.name, ...controller.node.neighbors()].sort();
+      return controller.members
+        .list()
+        .filter(isPresent)
+        .map(({ name }) => name);
+    },
+    listMembers: () => read(controller.members.list),
+    watchMembers: ({ signal } = {}) => watchMembers(controller, signal),
+    setTags: (tags) => change(() => controller.members.setTags(tags)),
   };
+}
+
+/** Ends when the signal aborts, or the node closes. */
+async function* watchMembers(
+  controller: NodeController,
+  left = new AbortController().signal,
+): AsyncGenerator<MemberChange> {
+  try {
+    for await (const change of followMembers(controller, left))
+      if (change !== 'synced') yield change;
+  } catch (cause) {
+    if (!left.aborted && !controller.stopping.aborted) throwForProgram(cause);
+  }
 }
 
 function throwForProgram(cause: unknown): never {

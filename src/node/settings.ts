@@ -6,6 +6,7 @@ import { isName } from '../base/schema/index.ts';
 import { isRecord, toRecord } from '../base/schema/record.ts';
 import { readSecret } from '../base/schema/secret.ts';
 import { formatCount, quoted, redactUrl } from '../base/text/index.ts';
+import { checkTags } from '../member/membership/profile.ts';
 import type { MemberSettings } from '../member/settings.ts';
 import { isOrigin, isServiceLink } from '../server/address.ts';
 import type { Measure } from '../strategies/index.ts';
@@ -187,6 +188,11 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
     'the host:port or the URL at which other nodes reach this one, such as 10.0.0.7:50052',
     (input) => isText(input) && readEndpoint(input) !== null,
   ),
+  zone: mustBe(
+    'a name of letters, digits, ".", "_" and "-", such as eu-west-1a',
+    (input) => isText(input) && isName(input),
+  ),
+  tags: checkTags,
   algorithm: mustBe('a name that "gossip strategies" lists, such as default', isText),
   parameters: mustBe('an object with a value or a list for each parameter', isRecord),
   measures: mustBe('an object with a list for each measure', isRecord),
@@ -254,6 +260,10 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
     yield `${nameOption('join')} cannot be combined with ${NEIGHBORS}: remove one of them`;
   if (options.founder !== undefined && join === undefined)
     yield `${nameOption('founder')} needs ${nameOption('join')}: remove it, or name seeds`;
+  for (const option of ['zone', 'tags'] as const) {
+    if (options[option] !== undefined && (options.period ?? join) === undefined)
+      yield `${nameOption(option)} needs ${nameOption('join')} or ${nameOption('period')}: remove it, or set one of them`;
+  }
   if (twice !== undefined) yield `${NEIGHBORS} lists ${twice} twice: name each neighbor once`;
   if (names.includes(name))
     yield `${NEIGHBORS} names the node itself, ${name}: it must name only its neighbors`;

@@ -332,7 +332,7 @@ testInTime('reflection: returns services and files, and reports unknown names', 
       } else answers.push(kind === 'errorResponse' ? `error ${value.errorCode}` : String(kind));
     }
     assert.equal(answers, [
-      'gossip.Gossip,gossip.v1.NodeService,gossip.v1.NewsService,gossip.v1.NeighborService,gossip.v1.StepService,gossip.v1.EntryService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
+      'gossip.Gossip,gossip.v1.NodeService,gossip.v1.NewsService,gossip.v1.NeighborService,gossip.v1.StepService,gossip.v1.EntryService,gossip.v1.MemberService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
       ...new Array(4).fill('gossip/gossip.proto'),
       'grpc/health/v1/health.proto',
       'gossip/gossip.proto',

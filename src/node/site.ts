@@ -8,6 +8,7 @@ import {
 } from '@connectrpc/connect';
 import { Gossip, type HistoryResponseSchema } from '../base/gen/gossip/gossip_pb.ts';
 import { EntryService } from '../base/gen/gossip/v1/entries_pb.ts';
+import { MemberService } from '../base/gen/gossip/v1/members_pb.ts';
 import {
   NeighborService,
   NewsService,
@@ -23,6 +24,7 @@ import { adviseOnToken, MAX_SEALED_BYTES } from '../transport/transport.ts';
 import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
 import { implementEntryService } from './entries/entry-service.ts';
+import { implementMemberService } from './members/member-service.ts';
 import { listMessageLimits } from './message-limits.ts';
 import type { OpenedNode } from './open-node.ts';
 import type { NodeSettings } from './settings.ts';
@@ -39,8 +41,8 @@ export type Audience = 'anyone' | 'loopback' | 'certified';
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
- * gossip.v1.NewsService, gossip.v1.EntryService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection,
- * /healthz, /readyz and /metrics.
+ * gossip.v1.NewsService, gossip.v1.EntryService, gossip.v1.MemberService, gossip.v1.StepService,
+ * gossip.v1.NeighborService, health, reflection, /healthz, /readyz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
@@ -91,9 +93,10 @@ export function createNodeSite(
       ? { reading: saving, sized: {}, stopGate: requestGate, admitNeighbor: admitPlain }
       : { reading: {}, sized: SEALED_SIZE, stopGate: admitOwner, admitNeighbor: requirePeerToken };
 
-  /** The node is healthy before it is ready, and only its entries must wait. */
+  /** The node is healthy before it is ready, and only its entries and members must wait. */
   async function isServing(service: string): Promise<boolean> {
-    const problem = service === EntryService.typeName ? await controller.checkReadiness() : null;
+    const waits = service === EntryService.typeName || service === MemberService.typeName;
+    const problem = waits ? await controller.checkReadiness() : null;
     return (problem ?? controller.findFault()) === null;
   }
 
@@ -126,6 +129,10 @@ export function createNodeSite(
       router.service(EntryService, entries, { ...owned, ...STRICT_JSON });
       router.rpc(EntryService.method.delete, entries.delete, { ...guarded, ...STRICT_JSON });
       router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized, ...STRICT_JSON });
+      router.service(MemberService, implementMemberService(controller), {
+        ...owned,
+        ...STRICT_JSON,
+      });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => void admitNeighbor(settings, context),
         ...saving,

@@ -34,7 +34,7 @@ export const NODE_VARIABLES = z.object({
   JOIN: sets(
     'join',
     list,
-    'In place of `NEIGHBORS`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this node. Without a port, it has `PEER_PORT`. The node joins their cluster, in which all members are neighbors. It implies a `GOSSIP_PERIOD` of `1s`.',
+    'In place of `NEIGHBORS`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this node. Without a port, it has `PEER_PORT`. The node joins their cluster, and picks its neighbors itself. It implies a `GOSSIP_PERIOD` of `1s`.',
   ),
   FOUNDER: sets(
     'founder',
@@ -45,6 +45,16 @@ export const NODE_VARIABLES = z.object({
     'advertise',
     text.transform((given) => given || undefined),
     'The `host:port` or URL at which other nodes reach a node with a period. Default: its peer port, at the address that its connections to them have. It is required if all seeds are URLs.',
+  ),
+  ZONE: sets(
+    'zone',
+    text.transform((given) => given?.trim() || undefined),
+    'The zone of a node with a period, such as `eu-west-1a`. With `JOIN`, a write enters each other zone once. Default, also if it is empty: no zone.',
+  ),
+  TAGS: sets(
+    'tags',
+    list,
+    'What a node with a period tells the other members about itself, such as `role=web,port=80`, in at most 512 bytes. A value may have `=`, but no comma.',
   ),
   NODE_VALUE: sets(
     'value',
@@ -102,7 +112,7 @@ export const NODE_VARIABLES = z.object({
   GOSSIP_TOKEN: sets(
     'token',
     text,
-    'The token that the node requires from its callers. Default: none, and `OfferValue`, `EntryService` and, with a period, `StopApplication` work only if the node listens on loopback.',
+    'The token that the node requires from its callers. Default: none, and `OfferValue`, `EntryService`, `MemberService` and, with a period, `StopApplication` work only if the node listens on loopback.',
   ),
   PEER_TOKEN: sets(
     'peerToken',
@@ -268,6 +278,14 @@ export function parseParameters(items: readonly string[]): Record<string, string
     values.push(parts.at(-1)!);
   }
   return Object.fromEntries(lists);
+}
+
+/** Parses the items of TAGS. Returns null if one has no `=`, or if two have the same key. */
+export function parseTags(items: readonly string[]): Record<string, string> | null {
+  const pairs = items.filter(Boolean).map((item) => /^(.*?)\s*=\s*(.*)$/s.exec(item)?.slice(1));
+  if (pairs.includes(undefined)) return null;
+  const tags = Object.fromEntries(pairs as string[][]);
+  return Object.keys(tags).length === pairs.length ? tags : null;
 }
 
 function decode(text: string): string | null {

@@ -12,7 +12,7 @@ export type LookUp = (name: string) => Promise<readonly string[]>;
 /** How long a lookup may take before the last known addresses serve in its place, in milliseconds. */
 const PATIENCE_MS = 250;
 /** Beyond this many names, the one that was resolved longest ago is forgotten. */
-const MAX_KNOWN_NAMES = 1024;
+const MAX_KNOWN_NAMES = 4096;
 
 const pending = new Map<string, Promise<string[]>>();
 const known = new Map<string, readonly string[]>();

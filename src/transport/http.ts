@@ -6,6 +6,7 @@ import type { Endpoint } from '../server/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../server/token.ts';
 import {
   adviseOnToken,
+  type ConnectedTransport,
   EXCHANGE_DEADLINE,
   isPlainMessage,
   isSealedMessage,
@@ -13,7 +14,6 @@ import {
   type PeerMessage,
   type PeerReply,
   type PeerSettings,
-  type PeerTransport,
   refuse,
 } from './transport.ts';
 
@@ -57,7 +57,7 @@ export const postWithFetch: PostExchange = ({ url }, request) =>
   fetch(url + EXCHANGE_PATH, { ...request, method: 'POST', redirect: 'manual' });
 
 /** A transport that receives its messages from the node's own HTTP handler. */
-export interface HttpTransport extends Required<PeerTransport> {
+export interface HttpTransport extends ConnectedTransport {
   /** Passes a message to the node. Returns the reply, null for an invalid message, or `closed`. */
   receive(message: unknown): PeerMessage | null | 'closed';
 }
@@ -71,7 +71,7 @@ export interface HttpTransport extends Required<PeerTransport> {
 export function createHttpTransport(
   { neighbors, peerToken, nameOption }: PeerSettings,
   post: PostExchange,
-  others: PeerTransport | null,
+  others: ConnectedTransport | null,
   deadline = EXCHANGE_DEADLINE,
 ): HttpTransport {
   const endpoints = new Map(neighbors.map(({ name, address }) => [name, address]));
@@ -88,6 +88,7 @@ export function createHttpTransport(
   return {
     receive: (message) => receive(message),
     address: () => others?.address?.(),
+    connections: others?.connections,
     async listen(name, answer) {
       const listener = await others?.listen(name, answer);
       receive = answer;

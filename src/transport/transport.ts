@@ -25,7 +25,13 @@ export type PeerMessage = PlainMessage | SealedMessage;
 export type PeerReply<Message = PeerMessage> =
   | { readonly kind: 'reply'; readonly message: Message }
   /** The partner did not read the message, so nothing changed. With `isRefused`, it is up, but `answer` returned null. */
-  | { readonly kind: 'unreachable'; readonly reason: string; readonly isRefused?: boolean }
+  | {
+      readonly kind: 'unreachable';
+      readonly reason: string;
+      readonly isRefused?: boolean;
+      /** Whether its machine has answered that nothing listens at its port. */
+      readonly isClosed?: boolean;
+    }
   /** It is unknown whether the partner took part. With `isRefused`, its reply has another token. */
   | { readonly kind: 'lost'; readonly reason: string; readonly isRefused?: boolean };
 
@@ -70,6 +76,18 @@ export interface PeerTransport {
   address?(): string | undefined;
 }
 
+/** What the connections of the transport over TCP offer a member. Addresses are `host:port`. */
+export interface Connections {
+  /** Sets the listener for connections of this node that the other end closes. It gets the address of that end. */
+  onClose(listener: (address: string) => void): void;
+  /** Makes `address()` return the one that this node has in its connection to another node, unless that is loopback. */
+  advertiseAsSeenBy(address: string): void;
+}
+
+export interface ConnectedTransport extends PeerTransport {
+  readonly connections?: Connections;
+}
+
 /** What a transport knows of its node. The node's options of the same names describe the fields. */
 export interface PeerSettings extends Contacts {
   readonly name: string;
@@ -95,7 +113,7 @@ export interface PeerListener {
 /** How long an exchange over TCP or HTTP may take, in milliseconds. */
 export const EXCHANGE_DEADLINE = 5000;
 
-/** The most bytes of a sealed message, in any transport's form. A page and the heads take under 400 KiB of it. */
+/** The most bytes of a sealed message, in any transport's form. A page and the heads take under 460 KiB of it. */
 export const MAX_SEALED_BYTES = 512 * 1024;
 
 /** Sends a message, and never rejects. A transport may be a user's, so the caller must check the reply's message. */
@@ -110,6 +128,10 @@ export async function deliver(
   } catch (error) {
     return { kind: 'lost', reason: `${error}` };
   }
+}
+
+export function isClosed(outcome: PeerReply<unknown>): boolean {
+  return outcome.kind === 'unreachable' && outcome.isClosed === true;
 }
 
 /** Returns the outcome of a message that a running node has refused. */

@@ -12,6 +12,8 @@ export * as entries from '../../base/gen/gossip/v1/entries_pb.ts';
 export { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 export * as host from '../../base/gen/gossip/v1/host_pb.ts';
 export { HostService } from '../../base/gen/gossip/v1/host_pb.ts';
+export * as members from '../../base/gen/gossip/v1/members_pb.ts';
+export { MemberService } from '../../base/gen/gossip/v1/members_pb.ts';
 export * as node from '../../base/gen/gossip/v1/node_pb.ts';
 export {
   NeighborService,

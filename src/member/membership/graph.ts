@@ -3,27 +3,39 @@
  * answered a call. A request could be a replay, so only that answer makes a neighbor.
  *
  * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
+ *
+ * Only turns and broadcasts call a neighbor, so its status and its profile are those of the latest such calls.
  */
 import { throttleLog } from '../../base/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
 import type { Parts } from '../parts.ts';
 import { createPeer, type Peer } from '../peer.ts';
 import type { MemberSettings, PartnerChoice } from '../settings.ts';
-import { isEntry } from '../store/entries.ts';
-import type { Opened } from '../wire/seal.ts';
-import { DROP_TURNS, MAX_MEMBERS, type Membership, RECONNECT_TURNS } from './membership.ts';
+import type { NoteInit, Opened } from '../wire/seal.ts';
+import { createFlood } from './flood.ts';
+import { FAIL_TURNS, type Membership, PATIENT_TURNS, RECONNECT_TURNS } from './membership.ts';
+import { toProfile } from './profile.ts';
+
+/** A node admits no further caller beyond this many neighbors. */
+const MAX_NEIGHBORS = 256;
+/** A neighbor has failed once this many calls in a row have, and `FAIL_TURNS` have passed. */
+const FAILED_CALLS = 3;
 
 export function createGraph(
-  { wire, neighbors: { peers, failures, add, remove }, calls }: Parts,
+  parts: Parts,
   { adviceOnCallers }: PartnerChoice,
   { neighbors, peerToken, nameOption, log }: MemberSettings,
 ): Membership {
+  const { wire, calls, list } = parts;
+  const { peers, failures, add, remove } = parts.neighbors;
+  const flood = createFlood(parts);
   const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
   /** Those to call back in the next turn. */
   const callers = new Map<string, NamedAddress>();
   /** The neighbors of the settings that have left, and will not call. */
   const awaited = new Map<string, NamedAddress>();
   const silentTurns = new WeakMap<Peer, number>();
+  const failedCalls = new WeakMap<Peer, number>();
   const logThrottled = throttleLog(log);
   let turn = 0;
   let greeting: 'needless' | 'due' | 'done' = 'needless';
@@ -32,8 +44,8 @@ export function createGraph(
   function findObstacle(): string | null {
     if (peerToken === undefined) return `to call it too, give both a ${nameOption('peerToken')}`;
     if (adviceOnCallers !== undefined) return adviceOnCallers;
-    const isFull = peers.size + callers.size >= MAX_MEMBERS;
-    return isFull ? `this node already has ${MAX_MEMBERS} neighbors` : null;
+    const isFull = peers.size + callers.size >= MAX_NEIGHBORS;
+    return isFull ? `this node already has ${MAX_NEIGHBORS} neighbors` : null;
   }
 
   function noteLeave({ sender, note }: Opened): void {
@@ -45,6 +57,7 @@ export function createGraph(
     const isCurrent = last ? last.origin === sender.origin : note.repair?.origin === wire.origin;
     if (!isCurrent) return;
     remove(name);
+    list.show({ name }, 'left');
     // The next node at an address may have another name, under which its calls would not count.
     const mayNotCall = !note.callsBack || sender.ownName !== undefined;
     if (given.has(name) && mayNotCall) awaited.set(name, given.get(name)!);
@@ -74,15 +87,19 @@ export function createGraph(
     if (!stays || peers.has(peer.name)) return;
     awaited.delete(peer.name);
     add(peer);
+    list.show(peer, 'alive');
     log(given.has(peer.name) ? 'a neighbor has returned' : 'a caller has become a neighbor', {
       partner: peer.name,
     });
   }
 
-  function dropIfSilent(peer: Peer): void {
+  function judge(peer: Peer): void {
     const turns = failures.has(peer.name) ? (silentTurns.get(peer) ?? 0) + 1 : 0;
     silentTurns.set(peer, turns);
-    if (turns < DROP_TURNS || given.has(peer.name)) return;
+    const isDropped = turns >= PATIENT_TURNS && !given.has(peer.name);
+    const hasFailed = isDropped || (turns >= FAIL_TURNS && failedCalls.get(peer)! >= FAILED_CALLS);
+    if (hasFailed && list.find(peer.name)?.status === 'suspect') list.show(peer, 'failed');
+    if (!isDropped) return;
     remove(peer.name);
     log('dropped a silent neighbor', { partner: peer.name });
   }
@@ -90,23 +107,35 @@ export function createGraph(
   wire.onReply((reply) => {
     // It may have called, and become a second neighbor, before this node learned its name.
     const { ownName } = reply.sender;
-    if (ownName !== undefined) remove(ownName);
+    if (ownName !== undefined) for (const forget of [remove, list.remove]) forget(ownName);
     if (reply.note.leaving) return noteLeave(reply);
+    const { peer, note } = reply;
+    if (peers.has(peer.name)) list.show({ ...peer, ...toProfile(note) }, 'alive');
     // If one neighbor did not know this node, or knew that it had left, so do the others.
     if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
   });
+  calls.onEnd((peer) => {
+    if (peers.get(peer.name) !== peer) return;
+    const count = failures.has(peer.name) ? (failedCalls.get(peer) ?? 0) + 1 : 0;
+    failedCalls.set(peer, count);
+    if (count > 0 && list.find(peer.name)?.status === 'alive') list.show(peer, 'suspect');
+  });
+  for (const peer of peers.values()) list.show(peer, 'alive');
   return {
-    broadcasts: isEntry,
+    probes: false,
     start() {},
     listSeeds: async () => [],
     leave: async () => [...peers.values()],
-    onRequest(request) {
-      if (request.note.leaving) noteLeave(request);
-      else if (!peers.has(request.sender.name)) return noteCaller(request);
-      return false;
+    respond(request): NoteInit {
+      const { sender, note } = request;
+      const { zone, tags } = list.self();
+      flood.onRequest(request);
+      if (note.leaving) noteLeave(request);
+      const callsBack = !note.leaving && !peers.has(sender.name) && noteCaller(request);
+      return { callsBack, zone, tags };
     },
     takeTurn() {
-      peers.forEach(dropIfSilent);
+      peers.forEach(judge);
       if (++turn % RECONNECT_TURNS === 0) for (const entry of awaited) callers.set(...entry);
       const made = [...callers.values()].map(callBack);
       callers.clear();

@@ -43,18 +43,6 @@ test('a member that has left returns through its saved members, although its see
     assertMembers([b, ...(await startAll(network, 'c', options))], 'bc');
   }));
 
-test('a silent member is dropped, and returns', () =>
-  withNetwork(async (network) => {
-    const [a, b, c] = await startAll(network, 'abc');
-    c.isDead = true;
-    await network.pass(15_000);
-    assertMembers([a, b], 'abc');
-    await network.pass(15_000);
-    assertMembers([a, b], 'ab');
-    assert.ok(hasLogged([a], 'dropped a silent member {"node":"a","partner":"c"}'));
-    assertMembers([a, b, ...(await startAll(network, 'c'))], 'abc');
-  }));
-
 for (const algorithm of ['default', 'default_memory', 'overdue', 'untold']) {
   for (const [names, ...cuts] of [
     ['ab', 'ab'],

@@ -19,6 +19,7 @@ export interface Neighbors {
   /** Adds a neighbor, or moves it to another address. */
   add(peer: Peer): void;
   remove(name: string): void;
+  replace(all: readonly Peer[]): void;
   report(peer: Peer, outcome: PeerReply<unknown>): void;
 }
 
@@ -57,6 +58,15 @@ export function createNeighbors(choice: PartnerChoice, settings: MemberSettings)
       if (!peers.delete(name)) return;
       failures.delete(name);
       choice.setNeighbors([...peers.keys()]);
+    },
+    replace(all) {
+      const next = new Map(all.map((peer) => [peer.name, peer]));
+      const hasSameNames = next.size === peers.size && all.every(({ name }) => peers.has(name));
+      for (const name of failures.keys())
+        if (next.get(name) !== peers.get(name)) failures.delete(name);
+      if (!hasSameNames) peers.clear();
+      for (const [name, peer] of next) peers.set(name, peer);
+      if (!hasSameNames) choice.setNeighbors([...peers.keys()]);
     },
     report(peer, outcome) {
       // It may have left or moved during the call.

@@ -1,5 +1,5 @@
-/** The calls with which a node finds its cluster: to its seeds, and to members that it has dropped. */
-import { locate, type NamedAddress, type Seed } from '../../transport/names.ts';
+/** The calls with which a node finds its cluster: to its seeds, and to members that have failed. */
+import { locate, type Seed } from '../../transport/names.ts';
 import type { Parts } from '../parts.ts';
 import { createPeer, drawPeers, type Peer } from '../peer.ts';
 import type { MemberSettings } from '../settings.ts';
@@ -12,7 +12,8 @@ const LOG_INTERVAL = 60;
 export interface Seeds {
   /** Looks the seeds up, and returns a peer for each of their addresses. */
   list(): Promise<Peer[]>;
-  call(dropped: readonly NamedAddress[]): Promise<void>;
+  call(): Promise<void>;
+  callFailed(member: Peer): Promise<void>;
   /** Whether the latest call to a seed other than this node has failed. */
   isAbsent(): boolean;
 }
@@ -50,11 +51,11 @@ export function createSeeds(
   return {
     list,
     isAbsent: () => isAbsent,
-    async call(dropped) {
-      const former = drawPeers(dropped.map(createPeer), 1).map(attempt);
+    callFailed: (member) => attempt(createPeer(member)),
+    async call() {
       const free = (await list()).filter((peer) => !open.has(locate(peer)));
       const drawn = drawPeers(free, peers.size === 0 ? MAX_FIRST_CALLS : 1);
-      await Promise.all([...former, ...drawn.map(attempt)]);
+      await Promise.all(drawn.map(attempt));
     },
   };
 }

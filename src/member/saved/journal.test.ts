@@ -128,7 +128,9 @@ for (const [file, value] of [
 testCluster('version 2 opens with entries, tombstones and members', async ({ embed }) => {
   const storage = createStorage(readSaved('version-2'));
   const a = await embed('a', { ...JOIN, storage });
-  assert.equal([a.value(), a.members()], [3, ['a', 'b']]);
+  assert.equal([a.value(), a.members()], [3, ['a']], 'it has not heard of b yet');
+  const { node } = await callJson(a, 'v1.NodeService/InspectNode');
+  assert.is(node.neighbors[0].name, 'b');
   assert.equal(Object.fromEntries(a.entries()), { color: 'blue 🙂', empty: '' });
   const older = JSON.parse(readSaved('version-2'));
   older.name = 'b';
@@ -165,6 +167,8 @@ testCluster(
     for (let key = 0; key < 20; key++) await a.put(`${key}`, LARGEST);
     storage.capacity = storage.text.length + 1000;
     assert.match((await errorOf(a.put('large', LARGEST))).message, 'the disk is full');
+    // The save after its broadcast must fail too, or the next put would share it.
+    await sleep(0);
     storage.capacity += 400_000;
     await a.put('small', 'v');
     const again = await embed('a', { storage, transport: createMemoryTransport() });

@@ -107,7 +107,8 @@ testFile('version 4 opens with its members and its cluster', async ({ restart, s
   copyFileSync(VERSION_4, stateFile);
   const a = await restart({ join: ['a'] });
   await a.ready();
-  assert.equal(a.members(), ['a', 'b']);
+  const { node } = await callJson(a, 'v1.NodeService/InspectNode');
+  assert.is(node.neighbors[0].name, 'b');
   const identities = /"identities":\[\d+\]/;
   assert.match(
     readFileSync(stateFile, 'utf8'),

@@ -9,7 +9,7 @@ export const MEMBER_PREFIX = '\0';
 /** What a write counts beside its key and its value, in bytes. It covers its other fields in a message. */
 const WRITE_OVERHEAD = 40;
 /** Heads only save bytes, so a message may leave out those of the origins with the fewest writes. */
-const MAX_HEADS = 1024;
+const MAX_HEADS = 4096;
 /** The year 2184 in microseconds. The stamps of a clock that is even further off still need room to count up. */
 const MAX_CLOCK = 1.5 * 2 ** 52;
 
@@ -40,8 +40,11 @@ export interface Store {
   origins(): number[];
   /** Writes a value, or without one, a tombstone. */
   write(key: string, value?: string): void;
+  /** Replaces the write of a key with one that loses to any later write of that key. */
+  amend(key: string, value: string): void;
   merge(writes: readonly Write[], source?: Sender): void;
-  heads(): Head[];
+  /** Returns the heads of the origins that have a write after a position. Default: 0. */
+  heads(after?: number): Head[];
   /** Takes over the heads of another node. That is only right if this store has all that the other one had. */
   adopt(heads: readonly Head[]): void;
   /** Returns the wanted writes after a position, up to `maxBytes` but at least one. */
@@ -129,8 +132,11 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     }
   }
 
-  function heads(): Head[] {
-    return [...origins]
+  function heads(after = 0): Head[] {
+    const changed = () =>
+      new Set(read(after, Infinity, () => true).writes.map(({ origin }) => origin));
+    return [...(after === 0 ? origins.keys() : changed())]
+      .map((origin) => [origin, origins.get(origin)!] as const)
       .sort(([, a], [, b]) => b.count - a.count)
       .slice(0, MAX_HEADS)
       .map(([origin, { head }]) => ({ $typeName: 'gossip.v1.Head', origin, seq: head }));
@@ -150,6 +156,13 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     return { writes, through: position };
   }
 
+  function write(key: string, value: string | undefined, clock: number): void {
+    // Peers refuse a note with a higher stamp. Only a faulty node gets a key that far, and the write may then lose.
+    const above = Math.min((slots.get(key)?.write.stamp ?? 0) + 1, Number.MAX_SAFE_INTEGER);
+    merge([toWrite(key, value, Math.max(clock, above), origin, ++seq)]);
+    adopt([{ origin, seq }]);
+  }
+
   merge(
     saved?.writes.map(([key, value, ...rest]) => toWrite(key, value ?? undefined, ...rest)) ?? [],
   );
@@ -165,13 +178,8 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     hasEntries: (after = 0) => latestEntry > after,
     origins: () => [...origins.keys()],
     subscribe: (listener) => void listeners.push(listener),
-    write(key, value) {
-      const clock = Math.min(Date.now() * 1000, MAX_CLOCK);
-      // Peers refuse a note with a higher stamp. Only a faulty node gets a key that far, and the write may then lose.
-      const above = Math.min((slots.get(key)?.write.stamp ?? 0) + 1, Number.MAX_SAFE_INTEGER);
-      merge([toWrite(key, value, Math.max(clock, above), origin, ++seq)]);
-      adopt([{ origin, seq }]);
-    },
+    write: (key, value) => write(key, value, Math.min(Date.now() * 1000, MAX_CLOCK)),
+    amend: (key, value) => write(key, value, 0),
     snapshot: () => ({
       writes: toSavedWrites(read(0, Infinity, () => true).writes),
       heads: heads().map(({ origin, seq }) => [origin, seq]),

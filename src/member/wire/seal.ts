@@ -24,7 +24,7 @@ const HEADER_LENGTH = 24;
 /** The decoder skips whitespace and padding, with which a reply could be bound to only a part of its request's header. */
 const HEADER = /^[A-Za-z0-9+/]{24}/;
 /** Twice the most members. Beyond it, keys are derived again. */
-const MAX_KEYS = 512;
+const MAX_KEYS = 4096;
 const INFO = utf8ToBytes(NoteSchema.typeName);
 
 export type NoteInit = Omit<MessageInitShape<typeof NoteSchema>, '$typeName'>;

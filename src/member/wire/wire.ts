@@ -4,9 +4,10 @@ import { quoted } from '../../base/text/index.ts';
 import { locate } from '../../transport/names.ts';
 import {
   adviseOnToken,
+  type ConnectedTransport,
+  type Connections,
   deliver,
   type PeerReply,
-  type PeerTransport,
   refuse,
   type SealedMessage,
 } from '../../transport/transport.ts';
@@ -25,6 +26,9 @@ export interface Reply extends Opened {
 
 export interface Wire {
   readonly origin: number;
+  readonly connections?: Connections;
+  /** Sets what each note says beside the fields of its call. */
+  addFields(describe: () => NoteInit): void;
   /** Returns this member as others would list it, once that is known. */
   contact(): string | undefined;
   /** Never rejects. */
@@ -39,7 +43,7 @@ export interface Wire {
 
 interface WireParts {
   readonly seal: Seal;
-  readonly transport: PeerTransport;
+  readonly transport: ConnectedTransport;
   readonly store: Store;
   readonly identity: Identity;
   readonly stopping: AbortSignal;
@@ -55,10 +59,12 @@ export function createWire(
   const replyListeners: ((reply: Reply) => void)[] = [];
   const listed = new Set(neighbors.map(({ name }) => name));
   const logThrottled = throttleLog(settings.log);
+  let describeMore: (() => NoteInit) | undefined;
 
   function describeSender(receiver: string): NoteInit {
-    if (!stopping.aborted) return identity.describe();
-    return { ...identity.describe(), leaving: true, callsBack: listed.has(receiver) };
+    const fields = { ...identity.describe(), ...describeMore?.() };
+    if (!stopping.aborted) return fields;
+    return { ...fields, leaving: true, callsBack: listed.has(receiver) };
   }
 
   function findMistake(peer: Peer, { name, origin }: Sender): string | null {
@@ -101,6 +107,10 @@ export function createWire(
 
   return {
     origin: seal.origin,
+    connections: transport.connections,
+    addFields(describe) {
+      describeMore = describe;
+    },
     contact() {
       const address = advertise ?? transport.address?.();
       return address === undefined ? settings.transport && seal.name : `${seal.name}=${address}`;

@@ -1,6 +1,7 @@
 /** A node with a period: a member whose partners the node's strategy picks, and whose payload is the node's integer. */
 
 import { createMember, type PartnerChoice, type ResolveSeed } from '../../member/index.ts';
+import { countStatuses, isPresent } from '../../member/membership/member-list.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import { adviseOnToken } from '../../transport/transport.ts';
 import { describeSilence, type TurnParts, type Turns } from '../controller/turns.ts';
@@ -46,7 +47,7 @@ export function createClock(
 
   return {
     ...member,
-    metrics: memberMetrics(member, node, turns),
+    metrics: memberMetrics(member, turns),
     gossip: refuseRunner,
     reset: refuseRunner,
     configure: refuseRunner,
@@ -66,7 +67,8 @@ export function createClock(
       tombstones: member.entries.counts.tombstones,
       entryBytes: member.entries.counts.bytes,
       writes: member.countWrites() % COUNT_MODULUS,
-      members: settings.join && node.neighbors().length + 1,
+      members: settings.join && member.members.list().filter(isPresent).length,
+      memberStatuses: countStatuses(member.members),
     }),
     answer(message) {
       const reply = member.answer(message);
@@ -101,6 +103,7 @@ function createChoice(
       const names = node.neighbors();
       return names[Math.floor(Math.random() * names.length)] ?? '';
     },
+    rest: node.rest,
     miss: node.miss,
     setNeighbors: node.setNeighbors,
     adviceOnCallers: needsMeasures ? advice : undefined,

@@ -1,11 +1,10 @@
 import type { Member } from '../../member/index.ts';
+import { countStatuses, isPresent } from '../../member/membership/member-list.ts';
 import type { Metric } from '../../server/telemetry/metrics.ts';
-import type { GossipNode } from '../node.ts';
 
 /** @param turns the periodic ones */
 export function memberMetrics(
-  { entries, failures, countBroadcasts }: Member,
-  node: GossipNode,
+  { entries, members, failures, countBroadcasts }: Member,
   turns: Readonly<Record<'taken' | 'missed', number>>,
 ): Metric[] {
   return [
@@ -29,8 +28,16 @@ export function memberMetrics(
     {
       name: 'gossip_members',
       type: 'gauge',
-      help: 'Number of nodes that a node with a period knows: itself and its current neighbors.',
-      read: () => node.neighbors().length + 1,
+      help: 'Number of members that a node with a period takes for alive or suspect, with itself.',
+      read: () => members.list().filter(isPresent).length,
+    },
+    {
+      name: 'gossip_members_by_status',
+      type: 'gauge',
+      help: 'Number of members that a node with a period lists, by status: alive, suspect, failed or left.',
+      labels: ['status'],
+      read: () =>
+        Object.entries(countStatuses(members)).map(([status, count]) => [{ status }, count]),
     },
     {
       name: 'gossip_entries',

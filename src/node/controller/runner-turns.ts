@@ -8,7 +8,6 @@
  */
 import { throttleLog } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
-import type { Entries } from '../../member/store/entries.ts';
 import { CallError } from '../../server/call-error.ts';
 import {
   adviseOnToken,
@@ -109,7 +108,7 @@ export function createRunnerTurns(parts: TurnParts): Turns {
     failures,
     saver,
     answer,
-    entries: refuseEntries(settings),
+    ...refuseCluster(settings),
     problem: () => problem,
     lastPartner: () => lastPartner,
     checkReadiness: async () => null,
@@ -124,13 +123,25 @@ export function createRunnerTurns(parts: TurnParts): Turns {
   };
 }
 
-function refuseEntries({ name, nameOption }: NodeSettings): Entries {
-  function refuse(): never {
+function refuseCluster({ name, nameOption }: NodeSettings): Pick<Turns, 'entries' | 'members'> {
+  const refuse = (what: string) => (): never => {
     throw new CallError(
-      `only a node that takes its own turns has entries: start ${name} with ${nameOption('period')}`,
+      `only a node that takes its own turns has ${what}: start ${name} with ${nameOption('period')}`,
       'FailedPrecondition',
     );
-  }
+  };
+  const entries = refuse('entries');
+  const members = refuse('members');
   const counts = { values: 0, tombstones: 0, bytes: 0 };
-  return { put: refuse, delete: refuse, find: refuse, list: refuse, watch: refuse, counts };
+  return {
+    entries: {
+      put: entries,
+      delete: entries,
+      find: entries,
+      list: entries,
+      watch: entries,
+      counts,
+    },
+    members: { list: members, watch: members, setTags: members },
+  };
 }

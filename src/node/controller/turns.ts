@@ -13,6 +13,7 @@ export type IsAbandoned = () => boolean;
 
 type Shared =
   | 'entries'
+  | 'members'
   | 'counters'
   | 'failures'
   | 'saver'
@@ -25,7 +26,7 @@ type Shared =
 /**
  * All that depends on who starts a node's turns: a runner (runner-turns.ts), or its own clock (../clock/clock.ts).
  * Methods throw `CallError`s. A clock refuses `gossip`, `reset` and `configure` with `failed_precondition`, and a node
- * under a runner refuses all calls on `entries`.
+ * under a runner refuses all calls on `entries` and `members`.
  */
 export interface Turns extends Pick<Member, Shared> {
   /** Those beyond the metrics of every node. */

@@ -5,6 +5,7 @@ import { type Entries, MAX_STORE_BYTES } from '../../member/store/entries.ts';
 import type { Slot } from '../../member/store/store.ts';
 import type { NodeController } from '../controller/controller.ts';
 import { throwAsStatus, withStatus } from '../steps/statuses.ts';
+import { followChanges, type Source } from './changes.ts';
 
 const MAX_PAGE_SIZE = 1000;
 /** gRPC clients accept 4 MiB by default. */
@@ -42,7 +43,11 @@ export function implementEntryService({
       read(() => takePage(entries.list(prefix, pageToken), pageSize)),
     async *watch({ prefix }, { signal }) {
       await waitToRead()?.catch(throwAsStatus);
-      yield* watch(entries, prefix, signal, stopping);
+      try {
+        yield* watch(entries, prefix, signal, stopping);
+      } catch (error) {
+        throwAsStatus(error);
+      }
     },
     async inspectEntry({ key }) {
       const slot = await read(() => entries.find(key));
@@ -65,49 +70,13 @@ function takePage(slots: Iterable<Slot>, pageSize: number) {
 }
 
 async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopping: AbortSignal) {
-  /** The slots that are being sent, and those that follow. */
-  let batch = withStatus(() => [...entries.list(prefix)]);
-  const changes: Slot[] = [];
-  /** The bytes of the changes that the caller has not taken. */
-  let lag = 0;
-  let wake = (): void => {};
-  const isOver = () => lag > MAX_STORE_BYTES || left.aborted || stopping.aborted;
-  const unwatch = entries.watch((slot) => {
-    if (!slot.write.key.startsWith(prefix)) return;
-    changes.push(slot);
-    lag += slot.bytes;
-    if (isOver()) end();
-    wake();
-  });
-
-  // A caller that reads nothing holds this generator at a `yield`, so it cannot clean up itself.
-  function end(): void {
-    unwatch();
-    batch.length = 0;
-    changes.length = 0;
-    for (const signal of [left, stopping]) signal.removeEventListener('abort', end);
-    wake();
-  }
-
-  for (const signal of [left, stopping]) signal.addEventListener('abort', end);
-  try {
-    for (const { write } of batch) yield { key: write.key, value: write.value };
-    if (!isOver()) yield { synced: true };
-    while (!isOver()) {
-      batch = changes.splice(0);
-      if (batch.length === 0) await new Promise<void>((resolve) => (wake = resolve));
-      for (const { write, bytes } of batch) {
-        lag -= bytes;
-        yield { key: write.key, value: write.value };
-      }
-    }
-  } finally {
-    end();
-  }
-  if (stopping.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
-  left.throwIfAborted();
-  throw new ConnectError(
-    'the entries changed faster than this call read them: call Watch again, and read sooner',
-    Code.ResourceExhausted,
-  );
+  const source: Source<Slot> = {
+    list: () => [...entries.list(prefix)],
+    watch: (listener) =>
+      entries.watch((slot) => slot.write.key.startsWith(prefix) && listener(slot)),
+    weigh: ({ bytes }) => bytes,
+    maxLag: MAX_STORE_BYTES,
+  };
+  for await (const slot of followChanges('entries', source, left, stopping))
+    yield slot === 'synced' ? { synced: true } : { key: slot.write.key, value: slot.write.value };
 }

@@ -3,7 +3,7 @@ import { type Address, formatAddress } from '../../server/address.ts';
 import { lookUpIPv4First, lookUpOrRecall } from '../../server/lookup.ts';
 import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply, refuse } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
-import { connectTo } from './connect.ts';
+import { connectTo, REFUSED } from './connect.ts';
 import {
   type Framing,
   formatPeerMessage,
@@ -29,6 +29,8 @@ export interface TcpClient {
     advice?: string,
     signal?: AbortSignal,
   ): Promise<PeerReply>;
+  /** Returns this node's address in the idle connection to a `host:port`, if it has one. */
+  findLocalAddress(partner: string): string | undefined;
   /** Closes the idle connections. They do not keep the process alive in any case. */
   close(): void;
 }
@@ -37,20 +39,28 @@ export interface TcpClient {
  * How long after a request its connection may be used again, in milliseconds. A member calls each of the others only
  * rarely, and a new connection costs more bytes and time than its exchange. Common NATs keep an idle one for 4 minutes.
  */
-export const REUSE_WINDOW_MS = { plain: 5000, sealed: 180_000 } as const;
+export const REUSE_WINDOW_MS = { plain: 5000, sealed: 220_000 } as const;
+
+/** They hear only of connections for sealed messages. */
+interface ConnectionListeners {
+  onConnect?(localAddress?: string): void;
+  /** Gets the `host:port` of a partner that has closed a connection. */
+  onClose?(partner: string): void;
+}
 
 /**
  * Creates a client.
  *
  * @param deadline for a whole exchange, in milliseconds
- * @param onConnect gets the local address of each new connection for a sealed message
  */
 export function createTcpClient(
   deadline = EXCHANGE_DEADLINE,
   mayKeep = UNLIMITED,
-  onConnect?: (localAddress?: string) => void,
+  { onConnect, onClose }: ConnectionListeners = {},
 ): TcpClient {
   const idle = new Map<string, { readonly socket: Socket; readonly endsAt: number }>();
+  /** When the latest request began that a reused connection has answered. */
+  let answeredAt = -Infinity;
 
   function takeIdle(key: string): Socket | null {
     const entry = idle.get(key);
@@ -63,18 +73,28 @@ export function createTcpClient(
     return null;
   }
 
-  /** Resolves to the reason if it fails. */
-  async function open(address: Address, isSealed: boolean, signal?: AbortSignal) {
+  async function open(
+    address: Address,
+    isSealed: boolean,
+    signal?: AbortSignal,
+  ): Promise<Socket | PeerReply> {
     const key = formatAddress(address);
     const lookUp = isSealed ? lookUpOrRecall : lookUpIPv4First;
     try {
       const socket = await connectTo(address, lookUp, deadline, signal);
       if (isSealed) onConnect?.(socket.localAddress);
-      return socket.unref().once('close', () => {
-        if (idle.get(key)?.socket === socket) idle.delete(key);
+      return socket.unref().once('close', (hadError) => {
+        const wasIdle = idle.get(key)?.socket === socket;
+        if (wasIdle) idle.delete(key);
+        if (isSealed && (wasIdle || hadError || socket.readableEnded)) onClose?.(key);
       });
     } catch (error) {
-      return (error as Error).message;
+      const { message: reason, code } = error as NodeJS.ErrnoException;
+      return {
+        kind: 'unreachable',
+        reason,
+        ...(isSealed && code === REFUSED && { isClosed: true }),
+      };
     }
   }
 
@@ -90,19 +110,22 @@ export function createTcpClient(
       const startedAt = performance.now();
       const reused = takeIdle(key);
       const socket = reused ?? (await open(address, isSealed, signal));
-      if (typeof socket === 'string') return { kind: 'unreachable', reason: socket };
+      if ('kind' in socket) return socket;
       const abandon = (): void => void socket.destroy();
       signal?.addEventListener('abort', abandon);
       const request = { message, framing, advice, isReused: reused !== null, startedAt };
       const reply = await exchangeOn(socket, request, deadline);
       signal?.removeEventListener('abort', abandon);
       // After a change of this machine's address, or of its NAT, each of the others would cost a deadline too.
-      if (reused !== null && reply.kind === 'lost') close();
+      const isLate = reply.kind === 'lost' && performance.now() - startedAt > deadline / 2;
+      if (reused !== null && isLate && answeredAt < startedAt) close();
+      if (reused !== null && reply.kind === 'reply') answeredAt = Math.max(answeredAt, startedAt);
       const endsAt = startedAt + REUSE_WINDOW_MS[isSealed ? 'sealed' : 'plain'];
       if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
       else idle.set(key, { socket, endsAt });
       return reply;
     },
+    findLocalAddress: (partner) => idle.get(partner)?.socket.localAddress,
     close,
   };
 }

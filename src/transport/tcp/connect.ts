@@ -4,6 +4,7 @@ import type { LookUp } from '../../server/lookup.ts';
 
 /** The head start of each address over the next, in milliseconds. */
 const ATTEMPT_DELAY_MS = 250;
+export const REFUSED = 'ECONNREFUSED';
 
 /**
  * Connects to the first address of a host that answers. As in RFC 8305 (Happy Eyeballs), an attempt goes on when the
@@ -11,7 +12,7 @@ const ATTEMPT_DELAY_MS = 250;
  *
  * @param deadline for the lookup and all attempts, in milliseconds
  * @returns a socket whose errors only close it, unless the caller listens for them
- * @throws an error whose message gives the reason
+ * @throws an error whose message gives the reason. Its `code` is ECONNREFUSED if that was the answer of all addresses
  */
 export function connectTo(
   { host, port }: Address,
@@ -21,7 +22,7 @@ export function connectTo(
 ): Promise<Socket> {
   const { promise, resolve, reject } = Promise.withResolvers<Socket>();
   const attempts = new Set<Socket>();
-  const reasons: string[] = [];
+  const errors: NodeJS.ErrnoException[] = [];
   const timeout = setTimeout(expire, deadline);
   let delay: NodeJS.Timeout | undefined;
   let isOver = false;
@@ -34,9 +35,9 @@ export function connectTo(
     for (const socket of attempts) socket.destroy();
   }
 
-  function fail(reason: string): void {
+  function fail(reason: string, code?: string): void {
     end();
-    reject(new Error(reason));
+    reject(Object.assign(new Error(reason), { code }));
   }
 
   function abandon(): void {
@@ -52,15 +53,16 @@ export function connectTo(
     if (isOver) return;
     clearTimeout(delay);
     if (addresses.length === 0) {
-      if (attempts.size === 0) fail(reasons.join('; '));
+      const code = errors.every(({ code }) => code === REFUSED) ? REFUSED : undefined;
+      if (attempts.size === 0) fail(errors.map(({ message }) => message).join('; '), code);
       return;
     }
     const socket = connect({ host: addresses.shift(), port, noDelay: true });
     attempts.add(socket);
     delay = setTimeout(attemptNext, ATTEMPT_DELAY_MS, addresses);
-    socket.on('error', ({ message }) => {
+    socket.on('error', (error) => {
       attempts.delete(socket);
-      reasons.push(message);
+      errors.push(error);
       attemptNext(addresses);
     });
     socket.once('connect', () => {

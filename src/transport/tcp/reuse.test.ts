@@ -30,30 +30,48 @@ async function countConnections(message, startMessage, pause) {
 timedTest('a connection for sealed messages is reused for minutes', async () => {
   const sealed = { name: 'a', sealed: 'AAAA' };
   assert.is(await countConnections(sealed, readSealed, 120_000), 1);
-  assert.is(await countConnections(sealed, readSealed, 180_000), 2);
+  assert.is(await countConnections(sealed, readSealed, 220_000), 2);
   assert.is(await countConnections({ name: 'a', value: 1 }, readPlain, 5000), 2);
 });
 
-timedTest('a reused connection that fails takes the idle ones with it', async () => {
-  const message = { name: 'a', sealed: 'AAAA' };
-  const client = createTcpClient();
-  const [broken, other] = await Promise.all(
-    Array.from({ length: 2 }, async () => {
-      const { server, close } = createTcpServer((request) => request, undefined, readSealed);
-      const sockets = [];
-      server.on('connection', (socket) => sockets.push(socket));
-      const address = { host: '127.0.0.1', port: 0 };
-      address.port = await listenOn(server, address, 'port');
-      await client.exchange(address, message);
-      return { address, sockets, close };
-    }),
-  );
-  broken.sockets[0].removeAllListeners('data').on('data', () => broken.sockets[0].end());
-  assert.is((await client.exchange(broken.address, message)).kind, 'lost');
-  assert.is((await client.exchange(other.address, message)).kind, 'reply');
-  client.close();
-  await Promise.all([broken.close(0), other.close(0)]);
-  assert.is(other.sockets.length, 2);
+const MESSAGE = { name: 'a', sealed: 'AAAA' };
+
+/** Starts a server, and leaves the client with an idle connection to it. */
+async function connect(client) {
+  const { server, close } = createTcpServer((request) => request, undefined, readSealed);
+  const sockets = [];
+  server.on('connection', (socket) => sockets.push(socket));
+  const address = { host: '127.0.0.1', port: 0 };
+  address.port = await listenOn(server, address, 'port');
+  await client.exchange(address, MESSAGE);
+  return { address, sockets, close };
+}
+
+for (const [title, isOtherCalled, connections] of [
+  ['a reused connection that falls silent takes the idle ones with it', false, 2],
+  ['unless another one has answered meanwhile', true, 1],
+]) {
+  timedTest(title, async () => {
+    const client = createTcpClient(2000);
+    const [silent, other] = await Promise.all([connect(client), connect(client)]);
+    silent.sockets[0].removeAllListeners('data');
+    const lost = client.exchange(silent.address, MESSAGE);
+    if (isOtherCalled) await client.exchange(other.address, MESSAGE);
+    assert.is((await lost).kind, 'lost');
+    assert.is((await client.exchange(other.address, MESSAGE)).kind, 'reply');
+    client.close();
+    await Promise.all([silent.close(0), other.close(0)]);
+    assert.is(other.sockets.length, connections);
+  });
+}
+
+timedTest('a partner that ends is reported, and its port is then known to be closed', async () => {
+  const closed = Promise.withResolvers();
+  const client = createTcpClient(undefined, undefined, { onClose: closed.resolve });
+  const { address, close } = await connect(client);
+  await close(0);
+  assert.is(await closed.promise, `127.0.0.1:${address.port}`);
+  assert.ok((await client.exchange(address, MESSAGE)).isClosed);
 });
 
 test.run();

@@ -28,9 +28,10 @@ export interface TcpServer {
 const MAX_NEW_CONNECTIONS = 256;
 /**
  * The limit on connections that stay open after an exchange. Beyond it, replies announce that their connection ends.
- * Closing an idle one instead could lose an exchange that is on its way.
+ * Closing an idle one instead could lose an exchange that is on its way. Only nodes with the token can send sealed
+ * messages, and each member of the largest cluster may keep one connection.
  */
-const MAX_KEPT_CONNECTIONS = 256;
+const MAX_KEPT_CONNECTIONS = { plain: 256, sealed: 2048 };
 /** The time for a connection's next message, in milliseconds. No initiator waits for a reply after it. */
 const MESSAGE_TIMEOUT_MS = REUSE_WINDOW_MS.plain + EXCHANGE_DEADLINE;
 /** The same once a sealed message has been accepted on it. */
@@ -65,7 +66,8 @@ export function createTcpServer(
 
   function respond(socket: Socket, { message, framing }: ReceivedMessage): void {
     const reply = answer(message, socket, framing);
-    const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
+    const maxKept = MAX_KEPT_CONNECTIONS[isSealedMessage(message) ? 'sealed' : 'plain'];
+    const hasRoom = server.listening && (kept.has(socket) || kept.size < maxKept);
     waiting.delete(socket);
     if (reply === null && isSealedMessage(message)) socket.end(REFUSAL, () => drop(socket));
     else if (reply === null) drop(socket);

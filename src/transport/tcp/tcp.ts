@@ -1,16 +1,16 @@
 import { type AddressInfo, isIPv4 } from 'node:net';
 import { throttleLog } from '../../base/log.ts';
-import { formatAddress } from '../../server/address.ts';
+import { formatAddress, isLoopback } from '../../server/address.ts';
 import { isWildcard, listenOn } from '../../server/listening.ts';
 import { recall } from '../../server/lookup.ts';
 import { isLocalNode, listAddresses, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
 import {
   adviseOnToken,
+  type ConnectedTransport,
   EXCHANGE_DEADLINE,
   isSealedMessage,
   type PeerMessage,
   type PeerSettings,
-  type PeerTransport,
 } from '../transport.ts';
 import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
@@ -55,7 +55,10 @@ export async function resolveSeed(seed: Seed): Promise<Seed[]> {
 }
 
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
-export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget): PeerTransport {
+export function createTcpTransport(
+  settings: PeerSettings,
+  budget?: SocketBudget,
+): ConnectedTransport {
   const { neighbors, seeds, nameOption } = settings;
   const { startMessage, describeRefusal, otherLoopback, closingDeadline } =
     settings.period === undefined ? PLAIN_PORT : SEALED_PORT;
@@ -63,7 +66,11 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
   const shareToken = adviseOnToken(nameOption);
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
-  const client = createTcpClient(EXCHANGE_DEADLINE, budget, noteHost);
+  let onClose: ((address: string) => void) | undefined;
+  const client = createTcpClient(EXCHANGE_DEADLINE, budget, {
+    onConnect: noteHost,
+    onClose: (address) => onClose?.(address),
+  });
   /** The neighbors that may not understand framing: they have neither answered a framed request nor sent one. */
   const unproven = new Set(isFramed ? addresses.keys() : []);
   const isUnprivileged = seeds.length > 0 || isLocalNode(settings);
@@ -85,6 +92,15 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
 
   return {
     address: () => ownHost && formatAddress({ host: ownHost, port }),
+    connections: {
+      onClose(listener) {
+        onClose = listener;
+      },
+      advertiseAsSeenBy(address) {
+        const host = chooseOwnHost(undefined, client.findLocalAddress(address));
+        if (listensOnAll && host !== undefined && !isLoopback(host)) ownHost = host;
+      },
+    },
     async listen(_, answer) {
       const respond: Parameters<typeof createTcpServer>[0] = (message, socket, framing) => {
         const before = ownHost;

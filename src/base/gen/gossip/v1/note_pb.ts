@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/note.proto.
  */
 export const file_gossip_v1_note: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIrQDCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEhIKCmlkZW50aXRpZXMYDyADKAcSDgoGbW92aW5nGBAgASgIEg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIPCgd0b19zZWVkGBEgASgIEhAKCHBvc2l0aW9uGAogASgBEg8KB3Rocm91Z2gYCyABKAESEwoLY2F0Y2hpbmdfdXAYDCABKAgSEgoKY2FsbHNfYmFjaxgNIAEoCBIQCghzdGFydGluZxgOIAEoCBITCgtoYXNfZW50cmllcxgSIAEoCBIRCglyZWNlaXZpbmcYEyABKAgSDwoHZm9yZWlnbhgUIAEoCBIPCgd1bnNhdmVkGBUgASgBQggKBl92YWx1ZSJMCgZSZXBhaXISDgoGb3JpZ2luGAEgASgBEg0KBWFmdGVyGAIgASgBEhEKCW1heF9ieXRlcxgDIAEoDRIQCghjb21wbGV0ZRgEIAEoCCIjCgRIZWFkEg4KBm9yaWdpbhgBIAEoARILCgNzZXEYAiABKAEiXgoFV3JpdGUSCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESDQoFc3RhbXAYAyABKAESDgoGb3JpZ2luGAQgASgBEgsKA3NlcRgFIAEoAUIICgZfdmFsdWViBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIp8FCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEhIKCmlkZW50aXRpZXMYDyADKAcSDgoGbW92aW5nGBAgASgIEg4KBnVuc3VyZRgWIAEoCBIgCgZjaGVja3MYFyADKAsyEC5nb3NzaXAudjEuQ2hlY2sSDwoHY29udGFjdBgHIAEoCRIQCghjb21wYXJlcxgIIAEoCBIhCgZyZXBhaXIYCSABKAsyES5nb3NzaXAudjEuUmVwYWlyEg8KB3RvX3NlZWQYESABKAgSDgoGcHVsbGVkGBggASgNEg0KBWRlcHRoGBkgASgNEiEKBnJlcG9ydBgaIAEoCzIRLmdvc3NpcC52MS5SZXBvcnQSEAoIcG9zaXRpb24YCiABKAESDwoHdGhyb3VnaBgLIAEoARITCgtjYXRjaGluZ191cBgMIAEoCBISCgpjYWxsc19iYWNrGA0gASgIEhAKCHN0YXJ0aW5nGA4gASgIEhMKC2hhc19lbnRyaWVzGBIgASgIEhEKCXJlY2VpdmluZxgTIAEoCBIPCgdmb3JlaWduGBQgASgIEg8KB3Vuc2F2ZWQYFSABKAESEQoJdW5yZWFjaGVkGBsgASgIEgwKBHpvbmUYHCABKAkSJwoEdGFncxgdIAMoCzIZLmdvc3NpcC52MS5Ob3RlLlRhZ3NFbnRyeRorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIICgZfdmFsdWUiIQoFQ2hlY2sSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoByIyCgZSZXBvcnQSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoBxIOCgZjbG9zZWQYAyABKAgiTAoGUmVwYWlyEg4KBm9yaWdpbhgBIAEoARINCgVhZnRlchgCIAEoARIRCgltYXhfYnl0ZXMYAyABKA0SEAoIY29tcGxldGUYBCABKAgiIwoESGVhZBIOCgZvcmlnaW4YASABKAESCwoDc2VxGAIgASgBIl4KBVdyaXRlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg0KBXN0YW1wGAMgASgBEg4KBm9yaWdpbhgEIAEoARILCgNzZXEYBSABKAFCCAoGX3ZhbHVlYgZwcm90bzM");
 
 /**
  * A request or its reply. All that it claims stays true, so it may be lost, late or repeated.
@@ -87,6 +87,20 @@ export type Note = Message<"gossip.v1.Note"> & {
   moving: boolean;
 
   /**
+   * Whether the sender has records of members of which it has not heard since it started, or since it was cut off.
+   *
+   * @generated from field: bool unsure = 22;
+   */
+  unsure: boolean;
+
+  /**
+   * Members that the receiver should probe, and report on. At most 128 count.
+   *
+   * @generated from field: repeated gossip.v1.Check checks = 23;
+   */
+  checks: Check[];
+
+  /**
    * In a request of a graph: the sender as the receiver would list it among its neighbors.
    *
    * @generated from field: string contact = 7;
@@ -113,6 +127,28 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: bool to_seed = 17;
    */
   toSeed: boolean;
+
+  /**
+   * With "compares" or "repair": the sender needs only the heads that have changed after this position of the receiver.
+   *
+   * @generated from field: uint32 pulled = 24;
+   */
+  pulled: number;
+
+  /**
+   * In a broadcast among members: the receiver passes the writes on to its own arc of this depth. 1 is the cluster, 2 its
+   * zone, each further one a sixteenth of the one before, and 11 only the receiver.
+   *
+   * @generated from field: uint32 depth = 25;
+   */
+  depth: number;
+
+  /**
+   * In a request: what a check has found.
+   *
+   * @generated from field: gossip.v1.Report report = 26;
+   */
+  report?: Report | undefined;
 
   /**
    * In a reply: the sender's position.
@@ -177,6 +213,25 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: double unsaved = 21;
    */
   unsaved: number;
+
+  /**
+   * In a reply: the sender has called the address in the caller's record, but has never had an answer from there.
+   *
+   * @generated from field: bool unreached = 27;
+   */
+  unreached: boolean;
+
+  /**
+   * In a reply of a graph, which has no records: the sender's zone and tags.
+   *
+   * @generated from field: string zone = 28;
+   */
+  zone: string;
+
+  /**
+   * @generated from field: map<string, string> tags = 29;
+   */
+  tags: { [key: string]: string };
 };
 
 /**
@@ -185,6 +240,63 @@ export type Note = Message<"gossip.v1.Note"> & {
  */
 export const NoteSchema: GenMessage<Note> = /*@__PURE__*/
   messageDesc(file_gossip_v1_note, 0);
+
+/**
+ * A member whose answer is overdue.
+ *
+ * @generated from message gossip.v1.Check
+ */
+export type Check = Message<"gossip.v1.Check"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Random for each doubt, so that no old report passes for an answer.
+   *
+   * @generated from field: fixed32 id = 2;
+   */
+  id: number;
+};
+
+/**
+ * Describes the message gossip.v1.Check.
+ * Use `create(CheckSchema)` to create a new message.
+ */
+export const CheckSchema: GenMessage<Check> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_note, 1);
+
+/**
+ * The member of a check has answered the sender, or is the sender, unless "closed" is set.
+ *
+ * @generated from message gossip.v1.Report
+ */
+export type Report = Message<"gossip.v1.Report"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * @generated from field: fixed32 id = 2;
+   */
+  id: number;
+
+  /**
+   * Its machine has answered that nothing listens at its port.
+   *
+   * @generated from field: bool closed = 3;
+   */
+  closed: boolean;
+};
+
+/**
+ * Describes the message gossip.v1.Report.
+ * Use `create(ReportSchema)` to create a new message.
+ */
+export const ReportSchema: GenMessage<Report> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_note, 2);
 
 /**
  * Asks for a page of the receiver's writes that the heads do not cover.
@@ -226,7 +338,7 @@ export type Repair = Message<"gossip.v1.Repair"> & {
  * Use `create(RepairSchema)` to create a new message.
  */
 export const RepairSchema: GenMessage<Repair> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_note, 1);
+  messageDesc(file_gossip_v1_note, 3);
 
 /**
  * The sender has the writes 1 to "seq" of an origin, or writes that win over them.
@@ -250,7 +362,7 @@ export type Head = Message<"gossip.v1.Head"> & {
  * Use `create(HeadSchema)` to create a new message.
  */
 export const HeadSchema: GenMessage<Head> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_note, 2);
+  messageDesc(file_gossip_v1_note, 4);
 
 /**
  * Of the writes to a key, the one with the highest stamp wins, and of those, the one with the highest origin.
@@ -259,7 +371,9 @@ export const HeadSchema: GenMessage<Head> = /*@__PURE__*/
  */
 export type Write = Message<"gossip.v1.Write"> & {
   /**
-   * A key that begins with U+0000 continues with the name of a member.
+   * A key that begins with U+0000 continues with the name of a member. Its value is the member's record: "name=address",
+   * or only the name, and perhaps a space and a JSON object with "zone" and "tags". A verdict that the member has failed
+   * is its record after a "?", with "failedAtMs" in that object.
    *
    * @generated from field: string key = 1;
    */
@@ -297,5 +411,5 @@ export type Write = Message<"gossip.v1.Write"> & {
  * Use `create(WriteSchema)` to create a new message.
  */
 export const WriteSchema: GenMessage<Write> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_note, 3);
+  messageDesc(file_gossip_v1_note, 5);
 

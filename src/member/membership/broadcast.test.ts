@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Network, type TestNode, withNetwork } from './network.fixture.ts';
+import { type Network, type TestNode, withNetwork } from '../network.fixture.ts';
 
 /** A hub with four spokes, of which one goes on into a ring. */
 const GRAPH = { h: 'abcd', a: 'h', b: 'h', c: 'h', d: 'hef', e: 'df', f: 'de' };

@@ -1,0 +1,94 @@
+/** Announces this node, and refutes what others have written about it. */
+import type { Parts } from '../parts.ts';
+import type { MemberSettings } from '../settings.ts';
+import { MEMBER_PREFIX } from '../store/store.ts';
+import { MAX_MEMBERS } from './membership.ts';
+import { findWrite, formatRecord, isVerdict } from './record.ts';
+import type { Relay } from './relay.ts';
+import type { Ring, RingMember } from './ring.ts';
+
+export interface OwnRecord {
+  isAnnounced(): boolean;
+  /**
+   * Writes the record unless it is current. It is called after contacts, when this node knows the members.
+   *
+   * @param sponsor passes a first announcement on. It knows more members, and gathers those that join at once
+   */
+  announce(sponsor?: RingMember): void;
+  /** Makes the next announcement a new write, which shows the others that this node is back. */
+  expire(): void;
+  withdraw(): void;
+}
+
+export function createOwnRecord(
+  { store, wire, list }: Parts,
+  ring: Ring,
+  relay: Relay,
+  { name, nameOption, log }: MemberSettings,
+): OwnRecord {
+  const key = MEMBER_PREFIX + name;
+  let status: 'new' | 'member' | 'left' = 'new';
+  /** The contact in its record, while that is the winning write. */
+  let announced: string | undefined;
+  /** The origin of the latest write that gave this node's name another address. */
+  let rival: number | undefined;
+
+  function write(value?: string, sponsor?: RingMember): void {
+    store.write(key, value);
+    relay.publish(findWrite(store, name), sponsor);
+  }
+
+  function announce(sponsor?: RingMember): void {
+    const contact = wire.contact();
+    if (contact === undefined || contact === announced || status === 'left') return;
+    if (
+      status === 'new' &&
+      !store.slots.get(key)?.write.value &&
+      ring.members.length > MAX_MEMBERS
+    ) {
+      log(
+        `the cluster already has ${MAX_MEMBERS} members, so none calls this node: stop one, or start a second cluster`,
+      );
+      return;
+    }
+    write(formatRecord(contact, list.self()), status === 'new' ? sponsor : undefined);
+    announced = contact;
+    status = 'member';
+  }
+
+  /** An earlier start of this node may have had another address, but it cannot write again. */
+  function noteRival(value: string, writer: number): void {
+    if (status !== 'member' || value.split(' ')[0] === wire.contact()) return;
+    if (rival === writer)
+      log(`another member has the same name: give each its own ${nameOption('name')}`, {
+        other: value,
+      });
+    rival = writer;
+  }
+
+  function expire(): void {
+    announced = undefined;
+  }
+
+  store.subscribe(({ write }) => {
+    if (write.key !== key || write.origin === wire.origin) return;
+    expire();
+    if (write.value !== undefined && !isVerdict(write)) noteRival(write.value, write.origin);
+  });
+  let { tags } = list.self();
+  list.watch((change) => {
+    if (change.name !== name || change.tags === tags) return;
+    tags = change.tags;
+    expire();
+    if (status === 'member') queueMicrotask(announce);
+  });
+  return {
+    announce,
+    expire,
+    isAnnounced: () => status === 'member',
+    withdraw() {
+      if (status === 'member') write();
+      status = 'left';
+    },
+  };
+}
