@@ -1,7 +1,8 @@
 /**
  * Random histories of writes and faults, against a model of the stamps. GOSSIP_RUNS=full tries 1,000 of them.
  *
- * Nodes restart with and without their states, seeds are absent, and backups are opened beside the cluster.
+ * Nodes restart with and without their states, seeds are absent, and backups are opened beside the cluster. Members have
+ * zones, and tags that change. Some deaths close the port, and others are silent.
  *
  * Each value is written once, and each key is deleted at most once, so `onEntry` shows which write a node holds.
  */
@@ -19,6 +20,7 @@ const TOKENS = [
   { peerToken: `${TOKEN}-2` },
 ];
 const SKEWS = [0, 0, 30, -2000, 3_600_000, -86_400_000];
+const ZONES = [undefined, 'east', 'west'];
 /** Three such values fill the first page of a call. */
 const LARGE = 20_000;
 
@@ -40,6 +42,8 @@ interface Site {
   rotation: number;
   node?: TestNode;
   isStopping?: boolean;
+  /** Those that its current start has set last. */
+  tags?: Record<string, string>;
   saved?: Backup;
   stamps: Stamps;
 }
@@ -62,6 +66,35 @@ function drawSites(count: number): Site[] {
   return sites;
 }
 
+/** Changes the tags of a node, or pauses it. */
+async function disturb(network: Network, site: Site): Promise<void> {
+  if (below(2)) {
+    site.node!.pausedUntil = network.now() + oneOf([500, 3000, 5500]);
+    return;
+  }
+  site.tags = { at: `${network.now()}` };
+  await site.node!.setTags(site.tags);
+}
+
+/** All survivors list the same statuses, in which exactly the survivors are alive, with their latest tags. */
+function checkStatuses(survivors: Site[]): void {
+  const describe = ({ node }: Site) =>
+    node!.listMembers().map(({ name, status }) => `${name} ${status}`);
+  // Nodes forget former members by their own clocks, of which some are a day apart.
+  const gone = new Set(survivors.flatMap(describe).filter((text) => !text.endsWith('alive')));
+  assert.is(new Set([...gone].map((text) => text[0])).size, gone.size, [...gone].join());
+  for (const { name, node } of survivors) {
+    const present = node!
+      .listMembers()
+      .filter(({ status }) => status !== 'failed' && status !== 'left');
+    assert.equal(
+      present.map(({ name, status, tags }) => [name, status, tags]),
+      survivors.map(({ name, tags }) => [name, 'alive', tags]),
+      `at ${name}`,
+    );
+  }
+}
+
 /** Plays a history, checks it, and returns its messages. With `isFull`, two nodes fill their stores while apart. */
 async function play(network: Network, kind: Kind, isFull = false) {
   const sites = drawSites(isFull ? 2 : 3 + below(4));
@@ -79,11 +112,12 @@ async function play(network: Network, kind: Kind, isFull = false) {
     const stamps = new Map(backup.stamps);
     starts.push(stamps);
     const rotation = Math.min(...sites.map((other) => other.rotation + 1), TOKENS.length - 1);
-    Object.assign(site, { stamps, rotation, saved: backup, isStopping: false });
+    Object.assign(site, { stamps, rotation, saved: backup, isStopping: false, tags: {} });
     const save = (text: string) => (site.saved = { text, stamps: new Map(stamps) });
     site.node = await network.start(site.name, {
       ...(kind === 'members' ? { join: seeds } : { neighbors: site.neighbors }),
       ...TOKENS[rotation],
+      zone: oneOf(ZONES),
       storage: isFull ? undefined : { load: () => backup.text, save },
       skew: oneOf(SKEWS),
       onEntry(key, value) {
@@ -130,6 +164,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
   }
 
   function kill(site: Site): void {
+    if (below(2)) network.kill(site.node!);
     site.node!.isDead = true;
     backUp(site);
   }
@@ -179,7 +214,16 @@ async function play(network: Network, kind: Kind, isFull = false) {
     const remove = () => write(site, `k${below(keyCount)}`, null);
     const end = () => (below(2) ? kill(site) : void leave(site));
     const keep = () => (below(3) ? backUp(site) : openCopy(site));
-    await oneOf([put, put, putMany, remove, end, keep, changeNetwork])();
+    await oneOf([
+      put,
+      put,
+      putMany,
+      remove,
+      end,
+      keep,
+      changeNetwork,
+      () => disturb(network, site),
+    ])();
   }
 
   for (const site of sites) if (isFull || below(4)) await start(site);
@@ -207,6 +251,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
   assert.equal(problems, []);
   for (const copy of copies) assert.equal(copy.members(), [copy.name], 'a copy has met a member');
   assert.not(network.sent.some(({ from, to }) => from.startsWith('copy') && to !== from));
+  if (kind === 'members') checkStatuses(survivors);
   const list = ({ node }: Site) => [...node!.entries()].map((entry) => identify(...entry));
   for (const site of survivors) {
     const { name, node, neighbors, stamps } = site;

@@ -59,6 +59,8 @@ function createNetwork(time: VirtualTime) {
     sent: [] as Sent[],
     /** Whether a request vanishes. Replies pass, as through a firewall. */
     isCut: (_from: string, _to: string): boolean => false,
+    /** Whether a firewall answers that the port is closed. */
+    isRejected: (_from: string, _to: string): boolean => false,
     /** Whether a request or a reply vanishes. */
     isLost: (_message: PeerMessage): boolean => false,
     /** The probability with which a request or a reply vanishes. */
@@ -100,8 +102,8 @@ function createNetwork(time: VirtualTime) {
     transmit(wire, request.message, function arrive() {
       const pause = (hosts.get(request.to)?.owner.pausedUntil ?? 0) - time.now();
       if (pause > 0) return void time.schedule(wire, arrive, pause);
-      const message = deliver(request);
-      const isClosed = closedPorts.has(request.to);
+      const isClosed = closedPorts.has(request.to) || network.isRejected(request.from, request.to);
+      const message = isClosed ? undefined : deliver(request);
       transmit(owner, message, () => {
         clearTimeout(timer);
         if (message) resolve({ kind: 'reply', message });

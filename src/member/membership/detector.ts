@@ -87,8 +87,9 @@ export function createDetector(
         .filter((member) => member !== witness)
         .map((member) => doubts.get(member)!);
       for (const doubt of asked) doubt.asked.add(witness.name);
-      const { kind } = await calls.probe(witness, { checks: toChecks(members) });
-      if (kind === 'reply') for (const doubt of asked) doubt.answered.add(witness.name);
+      const outcome = await calls.probe(witness, { checks: toChecks(members) });
+      if (outcome.kind !== 'reply' || outcome.message.note.leaving) return;
+      for (const doubt of asked) doubt.answered.add(witness.name);
     });
   }
 

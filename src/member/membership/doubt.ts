@@ -60,6 +60,9 @@ export function judgeSilence(
 }
 
 /** @param members the size of the ring, with the observer and the member */
-export function isPortClosed({ refused }: Doubt, members: number): boolean {
-  return refused !== undefined && refused.size >= Math.min(CLOSED_WITNESSES, members - 2);
+export function isPortClosed({ refused, answered, turns }: Doubt, members: number): boolean {
+  // A firewall may refuse only some, and a witness that reaches the member reports last.
+  const awaited = turns < SUSPECT_TURNS ? answered.size : 0;
+  const needed = Math.max(Math.min(CLOSED_WITNESSES, members - 2), awaited);
+  return refused !== undefined && refused.size >= needed;
 }

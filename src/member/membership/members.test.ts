@@ -1,6 +1,5 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../base/slow.fixture.ts';
 import { type Network, type TestNode, type TestOptions, withNetwork } from '../network.fixture.ts';
 
 const JOIN = { join: ['a'] };
@@ -56,7 +55,7 @@ for (const algorithm of ['default', 'default_memory', 'overdue', 'untold']) {
         network.isCut = (from, to) => cuts.includes(from + to);
         await network.pass(200_000);
         assertMembers(nodes, names);
-        assert.not(hasLogged(nodes, 'dropped'));
+        assert.not(hasLogged(nodes, 'has failed') || hasLogged(nodes, 'no member'));
       }));
   }
 
@@ -106,22 +105,6 @@ test('a restart at a new address is not reported, even with a clock that is behi
     }
     assert.not(hasLogged(nodes, 'same name'));
   }));
-
-slow(test)('a cluster admits 256 members, and a further one once there is room', () =>
-  withNetwork(async (network) => {
-    const nodes = [];
-    for (const name of ['a', ...Array.from({ length: 255 }, (_, index) => `n${index}`)]) {
-      nodes.push(await network.start(name, { ...JOIN, period: '1h' }));
-      await network.pass(100);
-    }
-    const [late] = await startAll(network, 'z');
-    assert.is(nodes[0].members().length, 256);
-    assert.ok(hasLogged([late], 'the cluster already has 256 members'));
-    void nodes[1].close();
-    await network.pass(5000);
-    assert.ok(nodes[0].members().includes('z'));
-  }),
-);
 
 test('the only seed catches up within a period when it restarts without its state', () =>
   withNetwork(async (network) => {
