@@ -12,19 +12,18 @@
  * **Turns** (partners.ts, calls.ts). Once per period, the member's owner starts a turn, which calls the neighbor that
  * the owner's partner choice picks. A call may carry one integer of the owner each way: the payload.
  *
- * **Broadcast** (broadcast.ts). A new write goes out at once. In a cluster that members join, the writer calls all of
- * them. In a graph, each node passes it on to its other neighbors. Each call is tried once, and the rate is limited.
+ * **Membership** (membership/). A member joins by calling a seed, and announces itself in a record: a write under a
+ * reserved key, which spreads like any other. The records give a ring, on which each member probes its successor. If
+ * that stays silent, also to witnesses, or its port is closed, the observer replaces its record with a verdict, which
+ * the member can refute with a later write. Some members keep calling the failed ones, which heals partitions. A graph
+ * has no records: its neighbors are those of the settings, and callers that answer a call.
  *
- * **Anti-entropy** (repair.ts). If the hashes differ in any other call, the two stores are repaired by push and pull,
- * in pages. Heads, the highest sequence number without a gap for each origin, leave out what the receiver has. This
- * brings whatever a broadcast has missed, and all entries to a new member.
+ * **Broadcast** (membership/relay.ts, flood.ts). A new write goes out at once, at a limited rate (pace.ts). Among
+ * members, it enters each zone once, and goes down a tree. In a graph, each node passes it on to its other neighbors.
  *
- * **Membership** (membership/). A member joins by calling a seed, and announces its address in a record: a write under
- * a reserved key, which spreads like any other. The calls of turns and broadcasts are also probes. If those of a member
- * keep failing, the caller marks its record as suspect. The member refutes that with a later write, so the record's
- * stamp serves as SWIM's incarnation number. Otherwise, the others drop it 15 turns later, and keep trying to
- * reconnect, which heals partitions. A graph has no records: its neighbors are those of the settings, and callers that
- * answer a call.
+ * **Anti-entropy** (repair.ts). If the hashes differ in the call of a turn, the two stores are repaired by push and
+ * pull, in pages. Heads, the highest sequence number without a gap for each origin, leave out what the receiver has.
+ * This brings whatever a broadcast has missed, and all entries to a new member.
  *
  * **Readiness** (readiness.ts, founding.ts). A member is ready once it has caught up with a ready one. If its seeds or
  * neighbors answer, but none has anything for it, it founds a cluster after a wait. Until then, calls on entries wait.

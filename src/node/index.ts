@@ -8,7 +8,7 @@
  *
  * open-node.ts assembles a node from node.ts (its state), weights.ts, saved/, controller/ and a transport.
  * Its turns come from a runner, or from clock/ if it has a period, which makes it a ../member of a cluster.
- * site.ts has its routes, with handlers in steps/ and entries/. Two entries serve them: service.ts as a fetch handler,
+ * site.ts has its routes, with handlers in steps/, entries/ and members/. Two entries serve them: service.ts as a fetch handler,
  * and serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's
  * programs. Callers of nodes use find.ts and client.ts.
  */
