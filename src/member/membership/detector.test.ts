@@ -84,6 +84,38 @@ for (const size of [2, 3, 8]) {
     }));
 }
 
+test('closed ports need no turn', () =>
+  withNetwork(async (network) => {
+    const idle = { period: '1h', wasReady: true };
+    const nodes = [];
+    for (const name of ['n0', 'n1', 'n2']) {
+      nodes.push(await startMember(network, name, idle));
+      await network.pass(200);
+    }
+    for (let round = 0; round < 2; round++) {
+      network.kill(nodes.pop());
+      await network.pass(200);
+      assert.ok(allSee(nodes, [{ name: 'n2' }], 'failed')());
+      nodes.push(await startMember(network, 'n2', idle));
+      await network.pass(200);
+    }
+  }));
+
+test('a member that has missed a verdict applies it once nobody has refuted it', () =>
+  withNetwork(async (network) => {
+    const nodes = await startMembers(network, 8, (index) => ({ zone: `z${index}` }));
+    // The zones give the order of the ring, so n5 neither observes n1 nor comes to.
+    network.isCut = (from, to) => from === 'n0' && to === 'n5';
+    network.kill(nodes[1]);
+    await network.pass(800);
+    network.isCut = () => false;
+    assertBetween(
+      await timeUntil(network, allSee([nodes[5]], [nodes[1]], 'failed')),
+      14_000,
+      18_000,
+    );
+  }));
+
 test('none fails if 5 % of the messages are lost', () =>
   withNetwork(async (network) => {
     const nodes = await startMembers(network, 8);

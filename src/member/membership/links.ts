@@ -24,25 +24,22 @@ const UPKEEP_TURNS = 4;
 const UNCALLED_TURNS = 3;
 
 export interface Links {
-  /**
-   * Resolves when its calls have ended.
-   *
-   * @param observes whether it may write verdicts
-   */
-  takeTurn(observes: boolean): Promise<unknown>;
+  /** Resolves when its calls have ended. */
+  takeTurn(): Promise<unknown>;
   onRequest(request: Opened): void;
 }
 
+/** @param isObserver whether this node may write verdicts yet */
 export function createLinks(
   { wire, neighbors, calls, stopping }: Parts,
   ring: Ring,
   roster: Roster,
   detector: Detector,
+  isObserver: () => boolean,
 ): Links {
   /** The successors whose connections have closed in this turn. A proxy may close each one. */
   const closed = new Set<RingMember>();
   const timers = new Set<ReturnType<typeof setTimeout>>();
-  let isObserver = false;
   let isStale = true;
   let turn = 0;
   let calledTurn = 0;
@@ -64,7 +61,7 @@ export function createLinks(
   function noteClose(address: string): void {
     const observed = ring.successors(OBSERVED);
     const index = observed.findIndex((member) => locate(member) === address);
-    if (index === -1 || closed.has(observed[index]) || !isObserver || stopping.aborted) return;
+    if (index === -1 || closed.has(observed[index]) || !isObserver() || stopping.aborted) return;
     closed.add(observed[index]);
     const timer = setTimeout(() => {
       timers.delete(timer);
@@ -91,18 +88,18 @@ export function createLinks(
   }
 
   relink();
-  roster.onChange(() => {
+  roster.onChange((member) => {
+    closed.delete(member);
     if (!isStale) queueMicrotask(relink);
     isStale = true;
   });
   wire.connections?.onClose(noteClose);
   stopping.addEventListener('abort', () => timers.forEach((timer) => void clearTimeout(timer)));
   return {
-    takeTurn(observes) {
+    takeTurn() {
       turn++;
-      isObserver = observes;
       closed.clear();
-      const observed = observes ? observe() : undefined;
+      const observed = isObserver() ? observe() : undefined;
       relink();
       const call = (peer: Peer) => calls.toNeighbor(peer);
       const probed = ring.successors(1).map(call);

@@ -63,7 +63,8 @@ export function createMembers(
     if (own.isAnnounced() || reply.hasCaughtUp) own.announce(roster.find(reply.sender.name));
   });
   const detector = createDetector(parts, ring, roster, verdicts);
-  const links = createLinks(parts, ring, roster, detector);
+  // Witnesses cannot call back an observer whose record they lack.
+  const links = createLinks(parts, ring, roster, detector, own.isAnnounced);
 
   function respond(request: Opened): NoteInit {
     const { sender, note } = request;
@@ -112,8 +113,7 @@ export function createMembers(
       turn++;
       verdicts.takeTurn();
       witness.takeTurn();
-      // Witnesses cannot call back an observer whose record they lack.
-      return Promise.all([links.takeTurn(own.isAnnounced()), reconnect()]);
+      return Promise.all([links.takeTurn(), reconnect()]);
     },
     async leave(signal) {
       own.withdraw();
