@@ -214,6 +214,30 @@ timedTest(
   },
 );
 
+for (const [title, host, token, isNamed] of [
+  ['names a member that has left', '127.0.0.1', undefined, true],
+  ['names it with the token', '127.0.0.1', TOKEN, true],
+  ['only counts it if MemberService refuses the caller', '0.0.0.0', undefined, false],
+] as const) {
+  timedTest(title, async () => {
+    const shared = { period: '1h', transport: createMemoryTransport(), port: 0, token, log() {} };
+    const a = await serveNode({ name: 'a', neighbors: ['b'], ...shared }, host);
+    const b = await serveNode({ name: 'b', neighbors: ['a'], ...shared }, '127.0.0.1');
+    const before = process.env.GOSSIP_TOKEN ?? '';
+    process.env.GOSSIP_TOKEN = token ?? '';
+    try {
+      await a.controller.takeTurn();
+      await b.stop();
+      const { stdout, code } = await gossip('inspect', `127.0.0.1:${a.port}`);
+      assert.match(stdout, /^members, counting itself: 1 alive, 1 left$/m);
+      assert.equal([code, /^b +left /m.test(stdout)], [0, isNamed]);
+    } finally {
+      process.env.GOSSIP_TOKEN = before;
+      await Promise.all([a.stop(), b.stop()]);
+    }
+  });
+}
+
 needs(test, 'POSIX')('--watch prints every round until the host stops', () =>
   afterRounds(1, async (address, simulate) => {
     for (const format of ['table', 'json']) {

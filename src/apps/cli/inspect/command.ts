@@ -40,6 +40,7 @@ import {
 } from '../terminal/node-state.ts';
 import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
+import { listNotAlive } from './members.ts';
 
 interface InspectFlags extends TlsFlags {
   readonly watch?: boolean;
@@ -56,13 +57,13 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('inspect')
     .summary('show a running node service, or the nodes of a host')
     .description(
-      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights. If it takes its own turns, show its period, its turns and its numbers of entries and members instead of the history, and when each neighbor last answered, by the clock of the node.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights. If it takes its own turns, show its period, its turns and its numbers of entries and of members by status instead of the history, and when each neighbor last answered, by the clock of the node. If you may read its entries, also name the members that are not alive.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host or node service, as host:port or as a URL')
     .addOption(
       new Option(
         '--watch',
-        'print a line after every round (once per second in a live run, and when the state of a node service has changed; for a node that takes its own turns, the table format omits changes other than those of its value, of its number of entries and of the neighbors that answer), until the host stops',
+        'print a line after every round (once per second in a live run, and when the state of a node service has changed; for a node that takes its own turns, the table format omits changes other than those of its value, of its numbers of entries and members, and of the neighbors that answer), until the host stops',
       ).conflicts('why'),
     )
     .option(
@@ -80,7 +81,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     const inspector = createInspector(address, { token, credentials });
     try {
       const found = await describeServer(inspector, address, { token, credentials });
-      if ('client' in found) return done(await inspectNode(found, flags));
+      if ('client' in found) return done(await inspectNode(found, { token, credentials }, flags));
       if (flags.why !== undefined) await explain(inspector, flags.why, flags.format);
       else if (flags.watch)
         done(await untilInterrupted((signal) => watch(inspector, flags.format, signal)));
@@ -108,6 +109,7 @@ async function describeServer(
 /** Shows or watches a node service, and returns the exit code. */
 async function inspectNode(
   node: ConnectedNode,
+  identity: Identity,
   { why, watch, format }: InspectFlags,
 ): Promise<number> {
   const toJsonText = (state: NodeState, indent?: number) =>
@@ -118,7 +120,8 @@ async function inspectNode(
       throw inputError(
         '--why needs a host, but this is a node service, which does not record its picks: remove --why to see its weights',
       );
-    console.log(format === 'json' ? toJsonText(node.state, 2) : nodeText(node.address, node.state));
+    if (format === 'json') console.log(toJsonText(node.state, 2));
+    else console.log(nodeText(node.address, node.state, await listNotAlive(node, identity)));
     return 0;
   }
   return untilInterrupted(async (signal) => {

@@ -57,12 +57,30 @@ c does not answer: refused`,
 });
 
 test('counts the members of a node that joins, which may be alone', () => {
-  const alone = createState({ clock: { ...CLOCK, members: 1 }, neighbors: [], problem: '' });
+  const clock = { ...CLOCK, memberStatuses: { alive: 1, failed: 0 } };
+  const alone = createState({ clock, neighbors: [], problem: '' });
   assert.match(
     nodeText('a:1', alone),
-    /bytes; 1 member, counting itself\n\nIt has no neighbors now\.$/,
+    /bytes\nmembers, counting itself: 1 alive\n\nIt has no neighbors now\.$/,
   );
-  assert.match(nodeLine(alone), /; 1 member, counting itself; .*; no neighbors$/);
+  assert.match(nodeLine(alone), /; members, counting itself: 1 alive; .*; no neighbors$/);
+});
+
+test('names the members that are not alive, the most pressing and the latest first', () => {
+  const clock = { ...CLOCK, memberStatuses: { left: 30, failed: 1, suspect: 1, alive: 1200 } };
+  const members = [
+    ...Array.from({ length: 30 }, (_, n) => ({ name: `l${n}`, status: 'left', sinceMs: NOON + n })),
+    { name: 'f\x1b', status: 'failed', sinceMs: NOON, address: 'f:1' },
+    { name: 's', status: 'suspect', sinceMs: NOON, address: 's:1' },
+  ];
+  const text = nodeText('a:1', createState({ clock }), members);
+  assert.match(text, '\nmembers, counting itself: 1,200 alive, 1 suspect, 1 failed, 30 left\n');
+  assert.match(
+    text,
+    /^s +suspect +2030-01-02 12:00:00 UTC +s:1\nf\S+ +failed .*\nl29 +left .* -$/m,
+  );
+  assert.match(text, /\nl12 .*\n… 12 more$/);
+  assert.not.match(text, '\x1b');
 });
 
 test("shows a problem that is no neighbor's, escapes control characters, and survives any time", () => {
@@ -85,6 +103,7 @@ test('--watch skips the turns of a node with a period that change nothing else',
     { neighbors: STATE.neighbors.map(({ name }) => ({ name })) },
     { neighbors: STATE.neighbors.slice(1) },
     { clock: { ...CLOCK, entries: 6 } },
+    { clock: { ...CLOCK, memberStatuses: { left: 1 } } },
     { clock: undefined },
   ])
     assert.ok(isWorthLine(createState(changes), before));

@@ -1,5 +1,6 @@
 /** Formats the state of a node service for `gossip inspect`. */
 import { parametersText } from '../../../analysis/compare/data/samples.ts';
+import type { Member } from '../../../base/gen/gossip/v1/members_pb.ts';
 import type { NodeClock, NodeNeighbor, NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { durationText } from '../../../base/schema/units.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';
@@ -17,6 +18,11 @@ type Column = readonly [
   cell: (neighbor: NodeNeighbor, slot: number) => string,
 ];
 
+/** The statuses of members other than alive, the most pressing first. */
+const NOT_ALIVE = ['suspect', 'failed', 'left'];
+/** A node lists up to 2,048 former members. */
+const MAX_MEMBER_ROWS = 20;
+
 /** Explains the asterisk after a weight, for nodes that pick the highest weights. */
 export const NEXT_PICK_NOTE =
   '* would be called if the turn came now: the highest weight wins, without a draw. An incoming call can change that.';
@@ -33,8 +39,12 @@ export function weightText({
   return strategyWeight !== undefined && weight > 0 ? `${text} *` : text;
 }
 
-/** Returns the value, the history, and a table of the neighbors with their weights and, with a clock, their answers. */
-export function nodeText(address: string, state: NodeState): string {
+/**
+ * Returns the value, the history, and a table of the neighbors with their weights and, with a clock, their answers.
+ *
+ * @param notAlive members for a second table
+ */
+export function nodeText(address: string, state: NodeState, notAlive: Member[] = []): string {
   const { name, algorithm, executions, execution, clock } = state;
   const parameters = parametersText(JSON.parse(executions[execution - 1]));
   return [
@@ -42,6 +52,7 @@ export function nodeText(address: string, state: NodeState): string {
     ...(clock ? clockLines(state, clock) : [nodeLine(state), `history: ${describeHistory(state)}`]),
     '',
     state.neighbors.length > 0 ? neighborsText(state) : 'It has no neighbors now.',
+    ...(notAlive.length > 0 ? ['', membersText(notAlive)] : []),
   ].join('\n');
 }
 
@@ -55,7 +66,8 @@ function clockLines(state: NodeState, clock: NodeClock): string[] {
   return [
     `${period}; ${turnsText(state, clock)}`,
     valueText(state, clock),
-    [storeText(clock), ...listMembers(clock)].join('; '),
+    storeText(clock),
+    ...listStatuses(clock),
     ...(strategyProblem === undefined ? [] : [visibleLine(strategyProblem)]),
   ];
 }
@@ -73,9 +85,25 @@ function storeText(clock: NodeClock): string {
   return `${entriesText(clock)}, ${formatCount(clock.tombstones, 'tombstone')}; its store holds ${formatCount(clock.entryBytes, 'byte')}`;
 }
 
-/** A node of a graph has no members. */
-function listMembers({ members }: NodeClock): string[] {
-  return members === undefined ? [] : [`${formatCount(members, 'member')}, counting itself`];
+function listStatuses({ memberStatuses }: NodeClock): string[] {
+  const counts = ['alive', ...NOT_ALIVE]
+    .filter((status) => memberStatuses[status] > 0)
+    .map((status) => `${memberStatuses[status].toLocaleString('en')} ${status}`);
+  return counts.length > 0 ? [`members, counting itself: ${counts.join(', ')}`] : [];
+}
+
+function membersText(members: Member[]): string {
+  const rank = ({ status }: Member) => NOT_ALIVE.indexOf(status);
+  const rows = members
+    .toSorted((a, b) => rank(a) - rank(b) || b.sinceMs - a.sinceMs)
+    .slice(0, MAX_MEMBER_ROWS)
+    .map(({ name, status, sinceMs, address }) =>
+      [name, status, timeText(sinceMs), address || '-'].map((cell) => visibleLine(cell)),
+    );
+  const headings = ['member', 'status', 'since', 'address'];
+  const table = plainTable(headings, rows, ['left', 'left', 'left', 'left']);
+  const more = members.length - rows.length;
+  return more > 0 ? `${table}\n… ${more.toLocaleString('en')} more` : table;
 }
 
 function valueText({ value }: NodeState, { changedAtMs }: NodeClock): string {
@@ -149,7 +177,7 @@ function summarizeClock(state: NodeState, clock: NodeClock): string[] {
   return [
     valueText(state, clock),
     entriesText(clock),
-    ...listMembers(clock),
+    ...listStatuses(clock),
     turnsText(state, clock),
     neighbors.length === 0 ? 'no neighbors' : '',
     silent > 0 ? `${silent} of ${formatCount(neighbors.length, 'neighbor')} silent` : '',
@@ -158,13 +186,19 @@ function summarizeClock(state: NodeState, clock: NodeClock): string[] {
 
 /**
  * Whether a changed state deserves a line of `--watch`. The state of a node with a clock changes with every turn, so
- * only its value, its number of entries, its neighbors and its problems count.
+ * only its value, its numbers of entries and members, its neighbors and its problems count.
  */
 export function isWorthLine(state: NodeState, before?: NodeState): boolean {
   if (before === undefined || state.clock === undefined) return true;
   const summarize = ({ value, clock, neighbors, problem }: NodeState): string => {
     const answering = neighbors.map((neighbor) => [neighbor.name, neighbor.problem === undefined]);
-    return JSON.stringify([value, clock?.entries, problem, answering]);
+    return JSON.stringify([
+      value,
+      clock?.entries,
+      clock && listStatuses(clock),
+      problem,
+      answering,
+    ]);
   };
   return summarize(state) !== summarize(before);
 }
