@@ -66,4 +66,14 @@ test('members appear when another lists them, and go when none does', async () =
   assert.is(await shown(), 'a', 'nothing says whether the last one has left');
 });
 
+test('a member that is down stays if the neighbors are not all members', async () => {
+  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], async ({ names }) =>
+    create(GraphPictureSchema, { names }),
+  );
+  for (const name of 'ab')
+    states.set(`${name}:1`, { name, clock: { members: 100 }, neighbors: [{ name: 'c' }] });
+  down.add('b:1');
+  assert.equal((await report()).isDown, [false, true]);
+});
+
 test.run();

@@ -19,7 +19,7 @@ export interface NodeChange {
 
 /** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
 export interface KnownNodes {
-  /** The last state at each address that has had a node service, except of a member that has left or was dropped. */
+  /** The last state at each address that has had a node service, except of a member that has left or failed. */
   readonly states: Map<string, NodeState>;
   /** The addresses at which the latest call has failed. */
   readonly down: Set<string>;
@@ -51,7 +51,7 @@ export function createKnownNodes(
     [...pending].filter(({ kind }) => kind === wanted).map(({ name }) => name);
   let drawn: { readonly key: string; readonly graph: Promise<GraphPicture> } | undefined;
 
-  /** Returns the members that the nodes which are up know of. */
+  /** Returns the members that are up, and their neighbors. */
   function listMembers(): Set<string> {
     const members = new Set<string>();
     for (const [address, state] of states) {
@@ -68,8 +68,13 @@ export function createKnownNodes(
     tracker,
     async report() {
       const members = listMembers();
+      // With zones or many members, one that is nobody's neighbor here may still be alive.
+      const areAll = [...states].every(
+        ([address, { clock }]) => down.has(address) || (clock?.members ?? 0) <= members.size,
+      );
       for (const [address, state] of states)
-        if (isMember(state) && members.size > 0 && !members.has(state.name)) states.delete(address);
+        if (isMember(state) && areAll && members.size > 0 && !members.has(state.name))
+          states.delete(address);
       const known = addresses.filter((address) => states.has(address));
       if (known.length === 0) return create(WatchedNodesSchema);
       const nodes = known.map((address) => states.get(address)!);

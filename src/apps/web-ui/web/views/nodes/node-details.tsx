@@ -76,7 +76,9 @@ function LastPick({ report, node, onSelect }: Omit<NodeDetailsProps, 'when'>) {
     <section aria-label="Last selected partner">
       <h3>Last selected partner</h3>
       <p>
-        In {clock ? 'its turn' : 'round'} {count(turns!)}, this node asked{' '}
+        {/* A member that has nothing to spread takes turns without a pick. */}
+        In {clock?.members ? 'its latest pick' : `${clock ? 'its turn' : 'round'} ${count(turns!)}`}
+        , this node asked{' '}
         {partner.node === -1 ? (
           name
         ) : (

@@ -67,6 +67,13 @@ test('a node that is down counts neither for the minimum nor for the share', () 
   assert.is(toTrack({ report: none, before: null }).text, 'no node answers, 1 down');
 });
 
+test('counts all members if the graph lacks some', () => {
+  const textOf = (members) =>
+    toTrack({ report: report([[3], { clock: { members } }]), before: null }).text;
+  assert.match(textOf(100), /, 100 members in all$/);
+  assert.not.match(textOf(1), 'member');
+});
+
 test('names only a run and a round that all nodes report', () => {
   const textOf = (more) => toTrack({ report: report([[3]], [[3], more]), before: null }).text;
   assert.is(textOf({ repetition: 5 }), 'different run numbers, round 0: 2 of 2 nodes hold 3');

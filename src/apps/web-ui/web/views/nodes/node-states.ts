@@ -185,11 +185,18 @@ function describeNodes(
 ): string {
   const down = isDown.filter(Boolean).length;
   const unwatched = graph!.names.length - nodes.length;
+  // The graph has only neighbors, which with zones or many members are not all.
+  const members = nodes.reduce(
+    (most, { clock }, node) => (isDown[node] ? most : Math.max(most, clock?.members ?? 0)),
+    0,
+  );
   const unknown = addressCount - nodes.length;
   const parts = [
     down === nodes.length ? 'no node answers' : holdingText,
     down > 0 && `${count(down)} down`,
-    unwatched > 0 && `${formatCount(unwatched, 'more member')} not watched`,
+    members > graph!.names.length
+      ? `${formatCount(members, 'member')} in all`
+      : unwatched > 0 && `${formatCount(unwatched, 'more member')} not watched`,
     unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a node`,
   ];
   return parts.filter(Boolean).join(', ');
