@@ -37,7 +37,13 @@ function valuesOf(field: DescField, depth: number): fc.Arbitrary<unknown> {
     case 'message':
       return depth === 0 ? fc.constant(undefined) : anyMessage(field.message, depth - 1);
     case 'map':
-      return fc.constant({});
+      return field.mapKind === 'scalar' && field.mapKey === ScalarType.STRING
+        ? fc.dictionary(
+            fc.oneof(fc.constantFrom('a', 'b', '__proto__'), fc.string()),
+            scalarOf(field.scalar),
+            { maxKeys: 3 },
+          )
+        : fc.constant({});
     case 'list': {
       if (field.listKind === 'message' && depth === 0) return fc.constant([]);
       const element =

@@ -17,9 +17,13 @@ export interface Receiver {
   readonly port: number;
   readonly peerPort: number;
   readonly peerToken: string;
+  /** The address of a peer that the test has started. */
+  readonly peer: string;
 }
 
-const NAMES = ['x', 'y', '__proto__'];
+export const NAMES = ['x', 'y', 'z', 'constructor', '__proto__'];
+/** A record without an address makes the node call the name, at its own peer port. */
+const OWN_HOST = '127.0.0.1';
 
 /** Most are valid, or the node would refuse nearly all notes before it looks at them. */
 const count = fc.oneof(
@@ -28,12 +32,50 @@ const count = fc.oneof(
   fc.constantFrom(-1, 0.5, 2 ** 53, Infinity, Number.NaN),
 );
 
-/** The node calls the addresses in a note, so each is either invalid or its own. */
-function notesOf({ name, origin, port, peerPort }: Receiver): fc.Arbitrary<NoteInit> {
-  const member = fc.constantFrom(name, '', ...NAMES);
-  const address = fc.constantFrom(`127.0.0.1:${peerPort}`, `http://127.0.0.1:${port}`, '', '[');
-  const contact = fc.tuple(member, address).map((parts) => parts.join('='));
-  const suspicion = contact.map((listed) => `?${listed}`);
+const label = fc.oneof(
+  { arbitrary: fc.constantFrom('', 'east', 'west'), weight: 6 },
+  fc.constantFrom('__proto__', 'toString', 'a,b=c', '\x1b[2J', 'x'.repeat(600)),
+  fc.string({ unit: 'binary' }),
+);
+const tags = fc.dictionary(label, label, { maxKeys: 2 });
+
+/** What follows the address in a record. */
+const details = fc.oneof(
+  fc.constant(''),
+  fc
+    .record(
+      {
+        zone: fc.oneof(label, label, fc.jsonValue()),
+        tags: fc.oneof(tags, tags, fc.jsonValue()),
+        failedAtMs: fc.oneof(count, fc.double(), fc.jsonValue()),
+      },
+      { requiredKeys: [] },
+    )
+    .map((fields) => ` ${JSON.stringify(fields)}`),
+  fc.constantFrom(
+    ' {',
+    ' {}\n',
+    ' {"failedAtMs":1e999}',
+    ' {"failedAtMs":-1e999}',
+    ' {"tags":{"a":"\\ud800"}}',
+    ' {"__proto__":{"zone":"east"}}',
+    ` {"tags":${'['.repeat(10_000)}${']'.repeat(10_000)}}`,
+  ),
+);
+
+/** Most stamps of records rise from beyond the clock, so that records keep changing, also the receiver's own. */
+let records = 0;
+
+/** The node calls the addresses in a note, so each is invalid, its own, or that of the test's peer. */
+export function notesOf({ name, origin, port, peerPort, peer }: Receiver): fc.Arbitrary<NoteInit> {
+  const member = fc.constantFrom(name, '', OWN_HOST, ...NAMES);
+  const address = fc.oneof(
+    fc.constant(peer),
+    fc.constantFrom(`127.0.0.1:${peerPort}`, `http://127.0.0.1:${port}`, '', '['),
+  );
+  const contactOf = (one: string) =>
+    one === OWN_HOST ? fc.constant(one) : address.map((place) => `${one}=${place}`);
+  const contact = member.chain(contactOf);
   const anyOrigin = fc.oneof(count, fc.constant(origin));
   const text = fc.oneof(
     { arbitrary: fc.string({ unit: 'binary', maxLength: 2 }), weight: 20 },
@@ -45,10 +87,17 @@ function notesOf({ name, origin, port, peerPort }: Receiver): fc.Arbitrary<NoteI
     text.filter((key) => !key.startsWith(MEMBER_PREFIX)),
     fc.option(text, { nil: undefined }),
   );
-  const membership = write(
-    member.map((one) => MEMBER_PREFIX + one),
-    fc.option(fc.oneof(contact, suspicion), { nil: undefined }),
-  );
+  const membership = member.chain((one) => {
+    const place = fc.oneof({ arbitrary: contactOf(one), weight: 9 }, contact);
+    const record = fc
+      .tuple(fc.constantFrom('', '', '', '?', '?', '??'), place, details)
+      .map((parts) => parts.join(''));
+    const any = write(fc.constant(MEMBER_PREFIX + one), fc.option(record, { nil: undefined }));
+    const winning = any.map((fields) => ({ ...fields, stamp: 2 ** 51 + 2 * records++ }));
+    return fc.oneof({ arbitrary: winning, weight: 30 }, any);
+  });
+  const uint32 = fc.oneof(fc.nat(12), fc.nat(2), fc.nat(2 ** 32 - 1));
+  const check = fc.record({ name: member, id: uint32 });
   const flag = fc.boolean();
   const fields = {
     to: fc.constantFrom(name, name, '', 'other'),
@@ -72,6 +121,18 @@ function notesOf({ name, origin, port, peerPort }: Receiver): fc.Arbitrary<NoteI
     receiving: flag,
     foreign: flag,
     unsaved: count,
+    unsure: flag,
+    checks: fc.oneof(
+      // Each check makes two calls, whose replies must not bring more than one on average.
+      { arbitrary: fc.array(check, { maxLength: 1 }), weight: 400 },
+      fc.array(check, { minLength: 130, maxLength: 130 }),
+    ),
+    pulled: uint32,
+    depth: uint32,
+    report: fc.record({ name: member, id: uint32, closed: flag }),
+    unreached: flag,
+    zone: label,
+    tags,
   };
   return fc.record(fields, { requiredKeys: [] });
 }

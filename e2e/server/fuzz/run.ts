@@ -1,7 +1,8 @@
 // node e2e/server/fuzz/run.ts [--inputs N] [--seed N] [--seconds N] [--only NAME]: sends N random or hostile inputs to each
 // real server, and attacks it for N seconds in each way, while its owner uses it. Exits with 1, and prints the seed and
 // the last inputs as hex, if a server exits, uses too much memory, stops answering health checks, or serves its owner
-// differently than without the attack. The same seed sends the same inputs.
+// differently than without the attack, or if a node does not start from what it has saved. The same seed sends the same
+// inputs.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect, parseArgs } from 'node:util';
 import fc from 'fast-check';
@@ -28,8 +29,8 @@ const seed = Number(flags.seed);
 
 for (const [name, start] of Object.entries(TARGETS)) {
   const inHand = new Set<Input>();
-  await check(`${name}, ${count} inputs of seed ${seed}`, start, async ({ inputs }, over) => {
-    const all = drawn(inputs);
+  await check(`${name}, ${count} inputs of seed ${seed}`, start, async (target, over) => {
+    const all = drawn(target.inputs);
     const sendAll = async () => {
       for (const input of all) {
         if (over.aborted) return;
@@ -39,6 +40,7 @@ for (const [name, start] of Object.entries(TARGETS)) {
       }
     };
     await Promise.all(Array.from({ length: AT_ONCE }, sendAll));
+    await target.untilReplies?.(count, over);
   });
   for (const { port, bytes } of inHand) {
     console.log(`to port ${port}: ${Buffer.from(bytes).toString('hex')}`);
@@ -58,11 +60,11 @@ for (const [name, start] of Object.entries(TARGETS)) {
 /** Starts a server, attacks it while its owner runs, and returns the problems. */
 async function check(
   what: string,
-  start: () => Promise<Target>,
+  start: (seed: number) => Promise<Target>,
   attack: (target: Target, over: AbortSignal) => Promise<void>,
 ): Promise<void> {
   if (!what.includes(flags.only)) return;
-  const target = await start();
+  const target = await start(seed);
   const over = new AbortController();
   const begin = performance.now();
   let simulated = 0;
@@ -84,6 +86,7 @@ async function check(
     const figures = `${megabytes.toFixed(0)} MB and ${silence} ms of silence at most`;
     console.log(`${what}: ${seconds} s, ${simulated} times played meanwhile; ${figures}`);
     if (megabytes > MAX_MEGABYTES) throw new Error(`over ${MAX_MEGABYTES} MB`);
+    await target.restart?.();
   } catch (error) {
     process.exitCode = 1;
     console.log(`FAIL ${what}: ${inspect(error)}`);

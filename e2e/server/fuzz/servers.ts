@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient } from '@connectrpc/connect';
@@ -12,23 +11,27 @@ import { BestService } from '../../../src/base/gen/gossip/v1/best_pb.ts';
 import { ClusterService } from '../../../src/base/gen/gossip/v1/cluster_pb.ts';
 import { EntryService } from '../../../src/base/gen/gossip/v1/entries_pb.ts';
 import { HostService } from '../../../src/base/gen/gossip/v1/host_pb.ts';
-import { NeighborService } from '../../../src/base/gen/gossip/v1/node_pb.ts';
+import { MemberService } from '../../../src/base/gen/gossip/v1/members_pb.ts';
+import { NeighborService, NodeService } from '../../../src/base/gen/gossip/v1/node_pb.ts';
 import { SimulationService } from '../../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { isName } from '../../../src/base/schema/index.ts';
 import { startProcesses } from '../../../src/hosts/executor/processes.ts';
 import { SECRET } from '../../../src/hosts/server/live.fixture.ts';
+import { checkTags } from '../../../src/member/membership/profile.ts';
 import { withReadyState } from '../../../src/member/saved/ready-state.fixture.ts';
 import { createSeal, type NoteInit, type Opened } from '../../../src/member/wire/seal.ts';
 import { readNodeOptions } from '../../../src/node/environment.ts';
 import { NODE, startNode } from '../../../src/node/served-node.fixture.ts';
-import { listenOn } from '../../../src/server/listening.ts';
 import { beginRunning } from '../../../testing/running.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
+import { until } from '../../../testing/until.ts';
 import { callsOf } from './calls.ts';
 import { exchanges, framesOf, messagesOf } from './frames.ts';
 import { oddRunnerOf } from './live.ts';
 import { notesOverHttp, notesOverTcp } from './notes.ts';
+import { startPeer } from './replies.ts';
 
 /** Bytes, and their target port. */
 export interface Input {
@@ -43,6 +46,10 @@ export interface Target {
   readonly inputs: fc.Arbitrary<Input>;
   /** Throws if the owner is served differently than without an attack. */
   run(): Promise<void>;
+  /** Waits until the server has had so many hostile replies to its own calls. */
+  untilReplies?(count: number, over: AbortSignal): Promise<void>;
+  /** Kills the server, and throws unless it serves its owner from its saved state. */
+  restart?(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -141,11 +148,12 @@ const PEER_TOKEN = 'fedcba9876543210';
 /**
  * Starts a node with a period, whose owner writes entries and reads them as a peer. Attackers know both tokens.
  *
- * @param variable gives it a seed or a neighbor, which is a port of this process that closes each connection
+ * @param variable gives it a seed or a neighbor, which is a port of this process
+ * @param seed of that peer's hostile replies. Without it, the peer closes each connection
  */
-async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> {
-  const other = createServer((socket) => socket.destroy());
-  const address = `127.0.0.1:${await listenOn(other, { host: '127.0.0.1', port: 0 }, 'port')}`;
+async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS', seed?: number): Promise<Target> {
+  const peer = await startPeer(PEER_TOKEN);
+  const { address } = peer;
   const variables = {
     HOSTNAME: 'a',
     [variable]: variable === 'JOIN' ? address : `x=${address}`,
@@ -156,10 +164,11 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> 
   };
   // An empty node that nobody answers would take no entries.
   await withReadyState(readNodeOptions(variables));
-  const { child, listening, ended } = startNode(variables, '--port', '0', '--peer-port', '0');
-  const { port, peerPort } = await listening;
+  let node = startNode(variables, '--port', '0', '--peer-port', '0');
+  const { port, peerPort } = await node.listening;
   const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
   const entries = createClient(EntryService, transport);
+  const members = createClient(MemberService, transport);
   const headers = { 'gossip-token': TOKEN };
   const seal = createSeal('owner', [PEER_TOKEN]);
 
@@ -169,16 +178,41 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> 
   }
 
   const { origin } = (await ask({}))!.sender;
-  const receiver = { name: 'a', origin, port, peerPort, peerToken: PEER_TOKEN };
+  const receiver = { name: 'a', origin, port, peerPort, peerToken: PEER_TOKEN, peer: address };
+  const remind = seed === undefined ? undefined : peer.turnHostile(receiver, seed);
   let count = 0;
+
+  async function checkMembers(): Promise<void> {
+    const listed = (await members.list({}, { headers })).members;
+    assert.equal(listed.find(({ name }) => name === 'a')?.status, 'alive');
+    for (const { name, zone, tags, sinceMs } of listed) {
+      assert.ok(isName(name) && (zone === '' || isName(zone)), `it lists ${name} in ${zone}`);
+      assert.equal(checkTags(tags), null);
+      assert.ok(Number.isSafeInteger(sinceMs), `${name} has its status since ${sinceMs}`);
+    }
+    await createClient(NodeService, transport).inspectNode({}, { headers });
+  }
+
+  /** A neighbor that has said that it leaves is called only after it has called. */
+  function untilCalled(): Promise<void> {
+    const before = peer.replies();
+    return until('the node calls', () => remind!().then(() => peer.replies() > before));
+  }
+
+  async function kill(): Promise<void> {
+    node.child.kill('SIGKILL');
+    const { code, said } = await node.ended;
+    if (code !== null) console.log(`the node has exited with ${code}: ${said.slice(-2000)}`);
+  }
+
   return {
-    pid: child.pid!,
+    pid: node.child.pid!,
     port,
     inputs: fc.oneof(
       to(peerPort, notesOverTcp(receiver)),
       to(port, notesOverHttp(receiver)),
-      to(port, callsOf(port, [EntryService], headers)),
-      to(port, callsOf(port, [EntryService, NeighborService], {})),
+      to(port, callsOf(port, [EntryService, MemberService], headers)),
+      to(port, callsOf(port, [EntryService, MemberService, NeighborService], {})),
     ),
     async run() {
       const entry = { key: 'of the owner', value: `${++count}` };
@@ -193,11 +227,24 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> 
         [after, end] = [through, position];
       }
       assert.deepEqual(received, [entry.value]);
+      await checkMembers();
+    },
+    async untilReplies(wanted, over) {
+      while (!over.aborted && remind && peer.replies() < wanted) await untilCalled();
+    },
+    async restart() {
+      await kill();
+      // Its records have these ports.
+      node = startNode(variables, '--port', `${port}`, '--peer-port', `${peerPort}`);
+      assert.ok('port' in (await Promise.race([node.listening, node.ended])), 'it does not start');
+      const { value } = await entries.get({ key: 'of the owner' }, { headers });
+      assert.equal(value, `${count}`);
+      if (remind) await untilCalled();
+      await checkMembers();
     },
     async stop() {
-      child.kill('SIGKILL');
-      await ended;
-      other.close();
+      await kill();
+      peer.close();
     },
   };
 }
@@ -265,12 +312,14 @@ function portOf(address: string): number {
 }
 
 /** Starts each server, by name. */
-export const TARGETS: Readonly<Record<string, () => Promise<Target>>> = {
+export const TARGETS: Readonly<Record<string, (seed: number) => Promise<Target>>> = {
   'strangers to a host': strangersToHost,
   'guests of a host': guestsOfHost,
   'peers of a live host': peersOfLiveHost,
   'a published node': publishedNode,
   'a member with entries': () => nodeWithEntries('JOIN'),
   'a node of a graph with entries': () => nodeWithEntries('NEIGHBORS'),
+  'a member with a hostile seed': (seed) => nodeWithEntries('JOIN', seed),
+  'a node of a graph with a hostile neighbor': (seed) => nodeWithEntries('NEIGHBORS', seed),
   'strangers to the page': strangersToPage,
 };
