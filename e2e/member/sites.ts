@@ -1,5 +1,5 @@
 /** Starts `gossip node` as the README does: with a seed, and otherwise default settings. */
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { commandLine } from '../../src/apps/cli/command.fixture.ts';
 import { findFreePorts } from '../../src/server/free-ports.ts';
@@ -40,7 +40,8 @@ export async function callEntries(url: string, method: string, message = {}) {
 function createSite(cwd: string, place: Record<string, string>) {
   const url = `http://127.0.0.1:${place.GRPC_PORT}`;
   const call = (method: string, message = {}) => callEntries(url, method, message);
-  let stop = async (_signal: NodeJS.Signals): Promise<unknown> => null;
+  let child: ChildProcess | undefined;
+  let closed: Promise<unknown> | undefined;
 
   async function probe() {
     const response = await fetch(`${url}/readyz`);
@@ -48,30 +49,32 @@ function createSite(cwd: string, place: Record<string, string>) {
   }
 
   return {
+    name: place.HOSTNAME,
+    url,
     call,
     probe,
     /** Resolves when it listens. */
     async start(variables = {}) {
       const { STATE_FILE, GOSSIP_TOKEN, ...inherited } = process.env;
       const env = { ...inherited, ...place, ...variables };
-      const child = spawn(...commandLine('node'), {
+      child = spawn(...commandLine('node'), {
         cwd,
         env,
         stdio: ['ignore', 'ignore', 'pipe'],
       });
-      const closed = once(child, 'close');
+      closed = once(child, 'close');
       let said = '';
       child.stderr.on('data', (chunk) => (said += chunk));
-      stop = (signal) => {
-        child.kill(signal);
-        return closed;
-      };
       await until(`${place.HOSTNAME} listens`, () => {
         if (child.exitCode !== null) throw new Error(`${place.HOSTNAME} has exited: ${said}`);
         return said.includes('"listening"');
       });
     },
-    stop: (signal: NodeJS.Signals = 'SIGTERM') => stop(signal),
+    signal: (signal: NodeJS.Signals) => child?.kill(signal),
+    async stop(signal: NodeJS.Signals = 'SIGTERM') {
+      child?.kill(signal);
+      await closed;
+    },
     untilHas: (key: string) =>
       until(`${place.HOSTNAME} has ${key}`, async () => (await call('Get', { key })).key === key),
   };

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import * as assert from 'uvu/assert';
 import { addMachine, ip, setHosts, setUpMachine } from './machine.ts';
-import { startNode, untilAllAnswer } from './nodes.ts';
+import { startNode, until, untilAllAnswer } from './nodes.ts';
 
 /** Starts ash and elm, each with the host at which it calls the other, and waits until both have had an answer. */
 async function startPair(elmHost: string, ashHost: string, shared = {}) {
@@ -86,5 +86,30 @@ export const ADDRESS_CASES = {
     ip('address del 192.0.2.2/24 dev far', prefix);
     ip('address add 192.0.2.3/24 dev far', prefix);
     await untilAllAnswer(ash);
+  },
+
+  async 'a seed that was first called over a bridge advertises an address that a later member reaches'() {
+    setUpMachine();
+    const container = await addMachine('198.51.100.2');
+    const machine = await addMachine('192.0.2.2');
+    ip('route add default via 198.51.100.1', container);
+    const ash = await startNode('ash', { JOIN: '127.0.0.1', PEER_HOST: '0.0.0.0' });
+    const untilAshIsAt = (node: typeof ash, host: string) =>
+      until(async () => {
+        const { members = [] } = await node.call('v1.MemberService/List');
+        const { address, status } = members.find(({ name }) => name === 'ash') ?? {};
+        return address === `${host}:7000` && status === 'alive';
+      });
+    const start = (name: string, JOIN: string, prefix: string[]) =>
+      startNode(name, { JOIN }, { prefix, host: JOIN.replace(/1$/, '2') });
+
+    const box = await start('box', '198.51.100.1', container);
+    await untilAshIsAt(box, '198.51.100.1');
+    const elm = await start('elm', '192.0.2.1', machine);
+    for (const node of [elm, box]) await untilAshIsAt(node, '192.0.2.1');
+    await until(async () => {
+      const { neighbors = [] } = await elm.inspect();
+      return neighbors.some(({ name, answeredAtMs }) => name === 'ash' && answeredAtMs);
+    });
   },
 };

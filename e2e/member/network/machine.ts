@@ -48,14 +48,15 @@ export async function startMuteNameServer(): Promise<(name: string) => boolean> 
   return (name) => queries.includes(name);
 }
 
-/** Creates a second machine on the network 192.0.2.0/24, in which this one is 192.0.2.1. Returns the command to enter it. */
+/** Creates another machine on a new /24 network, in which this one ends in .1. Returns the command to enter it. */
 export async function addMachine(address: string): Promise<string[]> {
   const holder = spawn('unshare', ['--net', 'sh', '-c', 'echo; exec sleep 1000']);
   await once(holder.stdout, 'data');
   const enter = ['nsenter', `--net=/proc/${holder.pid}/ns/net`];
-  ip(`link add near type veth peer name far netns ${holder.pid}`);
-  ip('address add 192.0.2.1/24 dev near');
-  ip('link set near up');
+  const near = `near${holder.pid}`;
+  ip(`link add ${near} type veth peer name far netns ${holder.pid}`);
+  ip(`address add ${address.replace(/\d+$/, '1')}/24 dev ${near}`);
+  ip(`link set ${near} up`);
   for (const text of ['link set lo up', `address add ${address}/24 dev far`, 'link set far up'])
     ip(text, enter);
   return enter;

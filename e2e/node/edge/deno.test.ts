@@ -69,8 +69,8 @@ for (const [cause, stop] of Object.entries({
     await stop();
     await until('a has exited', () => findExit('a') !== null);
     assert.is(findExit('a'), 0);
-    // A drop for silence would take 15 turns.
-    assert.is(await countNeighbors(b), 0);
+    const { members } = await call(b, 'v1.MemberService/List');
+    assert.equal([members[0].status, await countNeighbors(b)], ['left', 0]);
     assert.is(await get(b, 'last'), 'goodbye');
   });
 }

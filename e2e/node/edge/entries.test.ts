@@ -64,10 +64,9 @@ async function readEntries(name) {
   return new Map(entries.map(({ key, value }) => [key, value]));
 }
 
-async function readMembers(name) {
-  const { node } = await call(name, 'NodeService/InspectNode');
-  const { neighbors = [] } = node;
-  return new Set([name, ...neighbors.map((neighbor) => neighbor.name)]);
+async function readMembers(name, status = 'alive|suspect') {
+  const { members } = await call(name, 'MemberService/List');
+  return new Set(members.filter((member) => member.status.match(status)).map(({ name }) => name));
 }
 
 /** Waits until each of these members lists exactly them, and has the expected entries. */
@@ -94,7 +93,7 @@ test('each member gets the largest value from the others', async () => {
   await converge('node', 'deno', 'worker');
 });
 
-test('the others drop a killed member, and go on writing', async () => {
+test('the others find that a killed member has failed, and go on writing', async () => {
   await kill('deno');
   await put('worker', 'from node', 'replaced');
   await call('node', 'EntryService/Delete', { key: 'from worker' });
@@ -112,10 +111,9 @@ test('members that leave hand their last writes over', async () => {
     await put(name, `last of ${name}`, 'goodbye');
     await kill(name, 'SIGTERM');
   }
-  // A drop for silence would take 15 turns.
-  const lists = await Promise.all(['worker', 'late'].map(readMembers));
-  assert.ok(lists.some((members) => !members.has('node') && !members.has('deno')));
   await converge('worker', 'late');
+  for (const name of ['worker', 'late'])
+    assert.equal(await readMembers(name, 'left'), new Set(['node', 'deno']));
 });
 
 test('the Worker alone brings the entries back after all were killed', async () => {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # e2e/server/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
-# from the published proto. grpcurl and curl offer values, and grpcurl puts an entry. grpcurl also plays a round of gossip.v1, which grpcio reads
+# from the published proto. grpcurl and curl offer values, and grpcurl puts an entry and sets tags. grpcurl also plays a round of gossip.v1, which grpcio reads
 # through reflection. Then it runs mixed-nodes.ts. If Deno is installed, it tests `deno serve` with the same handlers,
 # and runs connections.ts and rejections.ts.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
@@ -66,7 +66,7 @@ start "$net.3" "$net.2" 3 11052
 second=$started
 
 call() { "$grpcurl" -plaintext "$@"; }
-services='gossip.Gossip gossip.v1.EntryService gossip.v1.NeighborService gossip.v1.NewsService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
+services='gossip.Gossip gossip.v1.EntryService gossip.v1.MemberService gossip.v1.NeighborService gossip.v1.NewsService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \
   'gossip.Gossip.CurrentValue gossip.Gossip.Gossip gossip.Gossip.History gossip.Gossip.Reset gossip.Gossip.StopApplication' \
@@ -135,6 +135,11 @@ entries=gossip.v1.EntryService
 refused 'grpcurl List needs the token' Unauthenticated call "$net.6:11055" $entries/List
 same 'grpcurl Put' '{}' call "${token[@]}" -d '{"key": "k", "value": "v"}' "$net.6:11055" $entries/Put
 same 'grpcurl List' '{"entries": [{"key": "k", "value": "v"}]}' call "${token[@]}" "$net.6:11055" $entries/List
+members=gossip.v1.MemberService
+refused 'grpcurl List of members needs the token' Unauthenticated call "$net.6:11055" $members/List
+same 'grpcurl SetTags' '{}' call "${token[@]}" -d '{"tags": {"role": "web"}}' "$net.6:11055" $members/SetTags
+same 'grpcurl List of members' '"role": "web" "status": "alive",' \
+  grep -E 'role|status' <(call "${token[@]}" "$net.6:11055" $members/List)
 stop_node "${token[@]}"
 
 GOSSIP_TOKEN=secret "${gossip[@]}" host --host "$net.5" --port 11054 --peer-port 11091 2>"$work/host.log" &
