@@ -91,7 +91,7 @@ export function readNodeOptions(
   const tags = TAGS && parseTags(TAGS);
   if (tags === null)
     problems.push(
-      `TAGS is ${quoted(TAGS!.join())}: it must name each key once, with its value, as in role=web,port=80`,
+      `TAGS is ${quoted(TAGS!.join())}: it must name each key once, with commas between the tags and without quotes, as in role=web,port=80`,
     );
 
   const given = toOptions(parameters ?? {}, {

@@ -280,10 +280,13 @@ export function parseParameters(items: readonly string[]): Record<string, string
   return Object.fromEntries(lists);
 }
 
-/** Parses the items of TAGS. Returns null if one has no `=`, or if two have the same key. */
+/** Matches a value in quotes, or one that seems to hold a further tag. */
+const AMBIGUOUS_TAG = /^(["']).*\1$|[\s;][\w./-]+=/;
+
+/** Parses the items of TAGS. Returns null if one has no `=` or is ambiguous, or if two have the same key. */
 export function parseTags(items: readonly string[]): Record<string, string> | null {
   const pairs = items.filter(Boolean).map((item) => /^(.*?)\s*=\s*(.*)$/s.exec(item)?.slice(1));
-  if (pairs.includes(undefined)) return null;
+  if (pairs.some((pair) => pair === undefined || AMBIGUOUS_TAG.test(pair[1]))) return null;
   const tags = Object.fromEntries(pairs as string[][]);
   return Object.keys(tags).length === pairs.length ? tags : null;
 }

@@ -84,6 +84,40 @@ for (const size of [2, 3, 8]) {
     }));
 }
 
+for (const [size, survivors] of [
+  [3, 1],
+  [4, 2],
+  [5, 2],
+  [8, 2],
+  [8, 1],
+]) {
+  test(`${survivors} of ${size} members know soon that the ports of all others are closed`, () =>
+    withNetwork(async (network) => {
+      const nodes = await startMembers(network, size);
+      const victims = nodes.splice(survivors);
+      victims.forEach(network.kill);
+      assertBetween(await timeUntil(network, allSee(nodes, victims, 'failed')), 0, 1500);
+    }));
+}
+
+test('between two members, a firewall that refuses one of them causes only one verdict', () =>
+  withNetwork(async (network) => {
+    const nodes = await startMembers(network, 2);
+    network.isRejected = (from) => from === 'n0';
+    await network.pass(30_000);
+    assert.equal([listFailures(nodes), nodes[0].members()], [['n1 failed'], ['n0', 'n1']]);
+  }));
+
+test('a member leaves in order, although it stops before any answer arrives', () =>
+  withNetwork(async (network) => {
+    const nodes = await startMembers(network, 3);
+    const leaver = nodes.pop();
+    for (const node of nodes) node.pausedUntil = network.now() + 400;
+    void leaver.close().then(() => network.kill(leaver));
+    await network.pass(10_000);
+    for (const { changes } of nodes) assert.equal(changes, ['n2 left']);
+  }));
+
 test('closed ports need no turn', () =>
   withNetwork(async (network) => {
     const idle = { period: '1h', wasReady: true };

@@ -7,16 +7,21 @@
  */
 import { isClosed, type PeerReply } from '../../transport/transport.ts';
 import type { Parts } from '../parts.ts';
-import { drawPeers } from '../peer.ts';
 import type { NoteInit, Opened } from '../wire/seal.ts';
-import { createDoubt, type Doubt, isOverdue, isPortClosed, judgeSilence } from './doubt.ts';
+import {
+  createDoubt,
+  type Doubt,
+  type Finding,
+  isOverdue,
+  judgePort,
+  judgeSilence,
+} from './doubt.ts';
+import { createInquiry, toChecks } from './inquiry.ts';
 import type { Ring, RingMember } from './ring.ts';
 import type { Roster } from './roster.ts';
 import type { Verdicts } from './verdicts.ts';
 import { MAX_CHECKS } from './witness.ts';
 
-/** How many witnesses a turn draws. */
-const WITNESSES = 3;
 /** Nobody else observes the members behind a row of silent ones, so a turn probes so many for each in the row. */
 const LOOK_AHEAD = 4;
 
@@ -39,12 +44,13 @@ export function createDetector(
   { convict }: Verdicts,
 ): Detector {
   const doubts = new Map<RingMember, Doubt>();
+  /** Those that it has convicted of a closed port without a witness, and that have not answered since. */
+  const unconfirmed = new WeakSet<RingMember>();
+  const ask = createInquiry(calls, ring, checkPort);
   let silentTurns = 0;
   let lastHeard: RingMember | undefined;
 
-  const listOverdue = () => [...doubts.keys()].filter((member) => isOverdue(doubts.get(member)));
-  const toChecks = (members: RingMember[]) =>
-    members.map((member) => ({ name: member.name, id: doubts.get(member)!.id }));
+  const listOverdue = () => [...doubts.values()].filter(isOverdue);
 
   function hear(member: RingMember): void {
     silentTurns = 0;
@@ -54,7 +60,7 @@ export function createDetector(
   }
 
   function expect(member: RingMember): void {
-    if (!doubts.has(member) && doubts.size < MAX_CHECKS) doubts.set(member, createDoubt());
+    if (!doubts.has(member) && doubts.size < MAX_CHECKS) doubts.set(member, createDoubt(member));
   }
 
   function probe(member: RingMember): Promise<PeerReply<unknown>> {
@@ -71,35 +77,24 @@ export function createDetector(
     return ahead.filter((member) => !doubts.has(member)).map(probe);
   }
 
-  /** Witnesses come from all zones, because the way between two of them may be broken. */
-  function ask(members: RingMember[]): Promise<unknown>[] {
-    if (members.length === 0) return [];
-    const isFree = (other: RingMember) =>
-      ring.has(other) && members.some((member) => member !== other);
-    // Without the one that it has heard last, a small minority would take itself for isolated.
-    const known = lastHeard && isFree(lastHeard) && silentTurns > 1 ? [lastHeard] : [];
-    const witnesses = new Set([
-      ...drawPeers(ring.successors().filter(isFree), WITNESSES),
-      ...known,
-    ]);
-    return [...witnesses].map(async (witness) => {
-      const asked = members
-        .filter((member) => member !== witness)
-        .map((member) => doubts.get(member)!);
-      for (const doubt of asked) doubt.asked.add(witness.name);
-      const outcome = await calls.probe(witness, { checks: toChecks(members) });
-      if (outcome.kind !== 'reply' || outcome.message.note.leaving) return;
-      for (const doubt of asked) doubt.answered.add(witness.name);
-    });
-  }
-
-  function judge(doubt: Doubt, member: RingMember): void {
-    // With a period below the round trip, each answer would be late.
-    if (performance.now() - doubt.since < calls.patience(member)) return;
-    const finding = judgeSilence(doubt, silentTurns);
+  function act(finding: Finding, member: RingMember): void {
     if (finding === 'suspect') roster.suspect(member);
     if (finding === 'failed') convict(member);
     if (finding === 'isolated') roster.isolate();
+  }
+
+  function checkPort(doubt: Doubt): void {
+    const { member } = doubt;
+    // If it has returned although its port still refuses this node, a firewall does that.
+    if (doubts.get(member) !== doubt || unconfirmed.has(member)) return;
+    if (ring.members.length === 2) unconfirmed.add(member);
+    act(judgePort(doubt, ring), member);
+  }
+
+  function checkSilence(doubt: Doubt): void {
+    // With a period below the round trip, each answer would be late.
+    if (performance.now() - doubt.since < calls.patience(doubt.member)) return;
+    act(judgeSilence(doubt, silentTurns), doubt.member);
   }
 
   function readReport({ sender, note: { report } }: Opened): void {
@@ -111,21 +106,24 @@ export function createDetector(
       return;
     }
     doubt.refused?.add(sender.name);
-    if (isPortClosed(doubt, ring.members.length)) convict(member);
+    checkPort(doubt);
   }
 
   roster.onChange((member) => doubts.delete(member));
   wire.onReply(({ sender }) => {
     const member = roster.find(sender.name);
-    if (member !== undefined) hear(member);
+    if (member === undefined) return;
+    unconfirmed.delete(member);
+    hear(member);
   });
   calls.onEnd((peer, outcome) => {
     const member = peer as RingMember;
     const doubt = doubts.get(member);
     if (doubt === undefined || doubt.refused !== undefined || !isClosed(outcome)) return;
     doubt.refused = new Set();
-    if (isPortClosed(doubt, ring.members.length)) return convict(member);
-    ask([member]);
+    checkPort(doubt);
+    if (!ring.has(member)) return;
+    void ask([doubt]);
     lookAhead();
   });
   return {
@@ -134,9 +132,12 @@ export function createDetector(
     silentTurns: () => silentTurns,
     takeTurn() {
       silentTurns++;
-      doubts.forEach(judge);
+      doubts.forEach(checkSilence);
       const overdue = listOverdue();
-      return Promise.all([...overdue.map(probe), ...ask(overdue), ...lookAhead()]);
+      if (overdue.length === 0) return Promise.resolve();
+      // Without the one that it has heard last, a small minority would take itself for isolated.
+      const asked = ask(overdue, silentTurns > 1 ? lastHeard : undefined);
+      return Promise.all([asked, ...overdue.map(({ member }) => probe(member)), ...lookAhead()]);
     },
     respond(request) {
       readReport(request);

@@ -1,5 +1,6 @@
 /** What an observer has found out since a member last answered, and what follows from it. */
 import { FAIL_TURNS, PATIENT_TURNS } from './membership.ts';
+import type { Ring, RingMember } from './ring.ts';
 
 /** How many witnesses must find a port closed, if there are so many. */
 const CLOSED_WITNESSES = 2;
@@ -8,6 +9,7 @@ const BACKED_TURNS = 2;
 const SUSPECT_TURNS = 2;
 
 export interface Doubt {
+  readonly member: RingMember;
   /** Reports must repeat it. */
   readonly id: number;
   /** A time of `performance.now()`. */
@@ -18,19 +20,26 @@ export interface Doubt {
   /** The names of witnesses. */
   readonly asked: Set<string>;
   readonly answered: Set<string>;
+  /** The witnesses whose own ports are closed. */
+  readonly gone: Set<string>;
   /** Present once its port has refused this node: the witnesses that it has refused too. */
   refused?: Set<string>;
 }
 
-export function createDoubt(): Doubt {
+/** `isolated` means that the fault may just as well be the observer's. */
+export type Finding = 'alive' | 'suspect' | 'failed' | 'isolated';
+
+export function createDoubt(member: RingMember): Doubt {
   const id = Math.floor(Math.random() * 2 ** 32);
   return {
+    member,
     id,
     since: performance.now(),
     turns: 0,
     backedTurns: 0,
     asked: new Set(),
     answered: new Set(),
+    gone: new Set(),
   };
 }
 
@@ -42,12 +51,8 @@ export function isOverdue(doubt?: Doubt): boolean {
  * Counts a turn without an answer.
  *
  * @param silentTurns since any member has answered
- * @returns `isolated` if the fault is more likely the observer's
  */
-export function judgeSilence(
-  doubt: Doubt,
-  silentTurns: number,
-): 'alive' | 'suspect' | 'failed' | 'isolated' {
+export function judgeSilence(doubt: Doubt, silentTurns: number): Finding {
   doubt.turns++;
   // In a minority, most witnesses are silent too. The survivor of two members has none to ask.
   const isBacked = doubt.turns > 1 && 2 * doubt.answered.size >= doubt.asked.size;
@@ -59,10 +64,12 @@ export function judgeSilence(
   return doubt.turns < PATIENT_TURNS ? 'suspect' : 'failed';
 }
 
-/** @param members the size of the ring, with the observer and the member */
-export function isPortClosed({ refused, answered, turns }: Doubt, members: number): boolean {
+export function judgePort({ refused, answered, gone, turns }: Doubt, ring: Ring): Finding {
+  if (refused === undefined) return 'alive';
+  const witnesses = ring.successors().filter(({ name }) => !gone.has(name)).length - 1;
+  if (witnesses <= 0) return ring.members.length === 2 ? 'failed' : 'isolated';
   // A firewall may refuse only some, and a witness that reaches the member reports last.
   const awaited = turns < SUSPECT_TURNS ? answered.size : 0;
-  const needed = Math.max(Math.min(CLOSED_WITNESSES, members - 2), awaited);
-  return refused !== undefined && refused.size >= needed;
+  const needed = Math.max(Math.min(CLOSED_WITNESSES, witnesses), awaited);
+  return refused.size >= needed ? 'failed' : 'alive';
 }

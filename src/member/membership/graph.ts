@@ -4,7 +4,7 @@
  *
  * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
  *
- * Only turns and broadcasts call a neighbor, so its status and its profile are those of the latest such calls.
+ * There are no regular probes, so a neighbor's status is that of the latest calls to it.
  */
 import { throttleLog } from '../../base/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
@@ -104,6 +104,16 @@ export function createGraph(
     log('dropped a silent neighbor', { partner: peer.name });
   }
 
+  /** A request may be a replay, so only a reply changes the list. But a strategy may never pick a neighbor that keeps calling. */
+  function checkProfile({ sender, note }: Opened): void {
+    const peer = peers.get(sender.name);
+    const listed = list.find(sender.name);
+    if (peer === undefined || listed === undefined || note.leaving) return;
+    if (JSON.stringify(toProfile(note)) !== JSON.stringify(toProfile(listed)))
+      void calls.probe(peer);
+  }
+
+  wire.addFields(() => ({ zone: list.self().zone, tags: list.self().tags }));
   wire.onReply((reply) => {
     // It may have called, and become a second neighbor, before this node learned its name.
     const { ownName } = reply.sender;
@@ -128,11 +138,11 @@ export function createGraph(
     leave: async () => [...peers.values()],
     respond(request): NoteInit {
       const { sender, note } = request;
-      const { zone, tags } = list.self();
+      checkProfile(request);
       flood.onRequest(request);
       if (note.leaving) noteLeave(request);
       const callsBack = !note.leaving && !peers.has(sender.name) && noteCaller(request);
-      return { callsBack, zone, tags };
+      return { callsBack };
     },
     takeTurn() {
       peers.forEach(judge);

@@ -25,7 +25,7 @@ export interface Relay {
    * @param sponsor serves as the root of a zone that has none
    */
   publish(write: Write, sponsor?: RingMember): void;
-  /** Sends what waits for a delegate. The hand-over reaches the other branches, which are neighbors. */
+  /** Sends a page of what waits to each branch, without regard to the pace or to open calls. */
   finish(signal: AbortSignal): void;
 }
 
@@ -150,7 +150,7 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     finish(signal) {
       distribute();
       for (const queue of queues.values()) {
-        if (queue.branch.depth < DEPTH.member) void handOver(queue.branch, takePage(queue), signal);
+        if (queue.writes.size > 0) void handOver(queue.branch, takePage(queue), signal);
       }
     },
   };

@@ -146,6 +146,21 @@ testCluster('invalid tags are refused, and change nothing', async ({ embed }) =>
   assert.is(a.listMembers()[0].tags.k.length, 255);
 });
 
+test('in a graph, new tags reach a neighbor whose strategy never picks this node', () =>
+  withNetwork(async (network) => {
+    const start = (name, neighbors) => network.start(name, { neighbors, algorithm: 'overdue' });
+    const hub = await start('hub', [...'abc']);
+    const leaves = [];
+    for (const name of 'abc') leaves.push(await start(name, ['hub']));
+    await network.pass(12_000);
+    for (const leaf of leaves) await leaf.setTags({ v: '2' });
+    await network.pass(1100);
+    assert.equal(
+      hub.listMembers().map(({ tags }) => tags.v),
+      ['2', '2', '2', undefined],
+    );
+  }));
+
 test('TAGS and ZONE are read as users type them, and only with a period', () => {
   const { tags, zone } = readNodeOptions({
     ...JOINING,
@@ -153,7 +168,7 @@ test('TAGS and ZONE are read as users type them, and only with a period', () => 
     ZONE: '',
   });
   assert.equal([tags, zone], [{ role: 'web', query: 'a=b', empty: '' }, undefined]);
-  for (const TAGS of ['web', 'a=1,a=2'])
+  for (const TAGS of ['web', 'a=1,a=2', 'a=1 b=2', 'a=1;b=2', 'a="1"'])
     assert.throws(() => readNodeOptions({ ...JOINING, TAGS }), /TAGS .* each key once/);
   assert.throws(() => readNodeOptions({ ...JOINING, ZONE: 'eu west' }), /ZONE is "eu west"/);
   const foreign = { HOSTNAME: 'a', NEIGHBORS: 'b', TAGS: 'v1 latest', ZONE: 'Europe/Paris' };

@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/note.proto.
  */
 export const file_gossip_v1_note: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIp8FCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEhIKCmlkZW50aXRpZXMYDyADKAcSDgoGbW92aW5nGBAgASgIEg4KBnVuc3VyZRgWIAEoCBIgCgZjaGVja3MYFyADKAsyEC5nb3NzaXAudjEuQ2hlY2sSDwoHY29udGFjdBgHIAEoCRIQCghjb21wYXJlcxgIIAEoCBIhCgZyZXBhaXIYCSABKAsyES5nb3NzaXAudjEuUmVwYWlyEg8KB3RvX3NlZWQYESABKAgSDgoGcHVsbGVkGBggASgNEg0KBWRlcHRoGBkgASgNEiEKBnJlcG9ydBgaIAEoCzIRLmdvc3NpcC52MS5SZXBvcnQSEAoIcG9zaXRpb24YCiABKAESDwoHdGhyb3VnaBgLIAEoARITCgtjYXRjaGluZ191cBgMIAEoCBISCgpjYWxsc19iYWNrGA0gASgIEhAKCHN0YXJ0aW5nGA4gASgIEhMKC2hhc19lbnRyaWVzGBIgASgIEhEKCXJlY2VpdmluZxgTIAEoCBIPCgdmb3JlaWduGBQgASgIEg8KB3Vuc2F2ZWQYFSABKAESEQoJdW5yZWFjaGVkGBsgASgIEgwKBHpvbmUYHCABKAkSJwoEdGFncxgdIAMoCzIZLmdvc3NpcC52MS5Ob3RlLlRhZ3NFbnRyeRorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIICgZfdmFsdWUiIQoFQ2hlY2sSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoByIyCgZSZXBvcnQSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoBxIOCgZjbG9zZWQYAyABKAgiTAoGUmVwYWlyEg4KBm9yaWdpbhgBIAEoARINCgVhZnRlchgCIAEoARIRCgltYXhfYnl0ZXMYAyABKA0SEAoIY29tcGxldGUYBCABKAgiIwoESGVhZBIOCgZvcmlnaW4YASABKAESCwoDc2VxGAIgASgBIl4KBVdyaXRlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg0KBXN0YW1wGAMgASgBEg4KBm9yaWdpbhgEIAEoARILCgNzZXEYBSABKAFCCAoGX3ZhbHVlYgZwcm90bzM");
+  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIp8FCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEhIKCmlkZW50aXRpZXMYDyADKAcSDgoGbW92aW5nGBAgASgIEg4KBnVuc3VyZRgWIAEoCBIgCgZjaGVja3MYFyADKAsyEC5nb3NzaXAudjEuQ2hlY2sSDAoEem9uZRgcIAEoCRInCgR0YWdzGB0gAygLMhkuZ29zc2lwLnYxLk5vdGUuVGFnc0VudHJ5Eg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIPCgd0b19zZWVkGBEgASgIEg4KBnB1bGxlZBgYIAEoDRINCgVkZXB0aBgZIAEoDRIhCgZyZXBvcnQYGiABKAsyES5nb3NzaXAudjEuUmVwb3J0EhAKCHBvc2l0aW9uGAogASgBEg8KB3Rocm91Z2gYCyABKAESEwoLY2F0Y2hpbmdfdXAYDCABKAgSEgoKY2FsbHNfYmFjaxgNIAEoCBIQCghzdGFydGluZxgOIAEoCBITCgtoYXNfZW50cmllcxgSIAEoCBIRCglyZWNlaXZpbmcYEyABKAgSDwoHZm9yZWlnbhgUIAEoCBIPCgd1bnNhdmVkGBUgASgBEhEKCXVucmVhY2hlZBgbIAEoCBorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIICgZfdmFsdWUiIQoFQ2hlY2sSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoByIyCgZSZXBvcnQSDAoEbmFtZRgBIAEoCRIKCgJpZBgCIAEoBxIOCgZjbG9zZWQYAyABKAgiTAoGUmVwYWlyEg4KBm9yaWdpbhgBIAEoARINCgVhZnRlchgCIAEoARIRCgltYXhfYnl0ZXMYAyABKA0SEAoIY29tcGxldGUYBCABKAgiIwoESGVhZBIOCgZvcmlnaW4YASABKAESCwoDc2VxGAIgASgBIl4KBVdyaXRlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg0KBXN0YW1wGAMgASgBEg4KBm9yaWdpbhgEIAEoARILCgNzZXEYBSABKAFCCAoGX3ZhbHVlYgZwcm90bzM");
 
 /**
  * A request or its reply. All that it claims stays true, so it may be lost, late or repeated.
@@ -99,6 +99,18 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: repeated gossip.v1.Check checks = 23;
    */
   checks: Check[];
+
+  /**
+   * In a graph, which has no records: the sender's zone and tags.
+   *
+   * @generated from field: string zone = 28;
+   */
+  zone: string;
+
+  /**
+   * @generated from field: map<string, string> tags = 29;
+   */
+  tags: { [key: string]: string };
 
   /**
    * In a request of a graph: the sender as the receiver would list it among its neighbors.
@@ -220,18 +232,6 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: bool unreached = 27;
    */
   unreached: boolean;
-
-  /**
-   * In a reply of a graph, which has no records: the sender's zone and tags.
-   *
-   * @generated from field: string zone = 28;
-   */
-  zone: string;
-
-  /**
-   * @generated from field: map<string, string> tags = 29;
-   */
-  tags: { [key: string]: string };
 };
 
 /**
