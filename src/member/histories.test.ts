@@ -95,6 +95,18 @@ function checkStatuses(survivors: Site[]): void {
   }
 }
 
+/** Whatever came before, all know of a silent death within six periods, and of a closed port within one. */
+async function checkDetection(network: Network, survivors: Site[]): Promise<void> {
+  const [silent, killed, ...rest] = survivors;
+  if (killed === undefined) return;
+  silent.node!.isDead = true;
+  await network.pass(6000);
+  checkStatuses([killed, ...rest]);
+  network.kill(killed.node!);
+  await network.pass(1000);
+  checkStatuses(rest);
+}
+
 /** Plays a history, checks it, and returns its messages. With `isFull`, two nodes fill their stores while apart. */
 async function play(network: Network, kind: Kind, isFull = false) {
   const sites = drawSites(isFull ? 2 : 3 + below(4));
@@ -265,6 +277,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
     const members = (kind === 'graph' ? sites.filter(isNear) : survivors).map(({ name }) => name);
     assert.equal(node!.members(), members, `${name} has other members`);
   }
+  if (kind === 'members') await checkDetection(network, survivors);
   return network.sent;
 }
 
