@@ -83,6 +83,8 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
       if (reply.kind !== 'reply') return reply;
       if (cursorOf(peer) !== cursor) return { kind: 'lost', reason: 'it has restarted' };
       note = reply.message.note;
+      if (!isPulled && note.through <= repair.after)
+        return { kind: 'lost', reason: 'its page was empty' };
       cursor.pushed = through;
       cursor.pulled = note.through;
       if (note.through === note.position) store.adopt(note.heads);
