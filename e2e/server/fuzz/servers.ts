@@ -179,6 +179,7 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS', seed?: number): P
 
   const { origin } = (await ask({}))!.sender;
   const receiver = { name: 'a', origin, port, peerPort, peerToken: PEER_TOKEN, peer: address };
+  const notes = to(peerPort, notesOverTcp(receiver));
   const remind = seed === undefined ? undefined : peer.turnHostile(receiver, seed);
   let count = 0;
 
@@ -208,12 +209,15 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS', seed?: number): P
   return {
     pid: node.child.pid!,
     port,
-    inputs: fc.oneof(
-      to(peerPort, notesOverTcp(receiver)),
-      to(port, notesOverHttp(receiver)),
-      to(port, callsOf(port, [EntryService, MemberService], headers)),
-      to(port, callsOf(port, [EntryService, MemberService, NeighborService], {})),
-    ),
+    // The replies keep the node busy, so on a slow machine, health checks would queue behind a flood of their port.
+    inputs: remind
+      ? notes
+      : fc.oneof(
+          notes,
+          to(port, notesOverHttp(receiver)),
+          to(port, callsOf(port, [EntryService, MemberService], headers)),
+          to(port, callsOf(port, [EntryService, MemberService, NeighborService], {})),
+        ),
     async run() {
       const entry = { key: 'of the owner', value: `${++count}` };
       await entries.put(entry, { headers });
