@@ -20,6 +20,13 @@ export interface VirtualTime {
   pass(duration: number): Promise<void>;
 }
 
+interface Timer {
+  at: number;
+  readonly owner: Owner;
+  /** Null if it was cleared. */
+  readonly act: (() => void) | null;
+}
+
 const START = Date.UTC(2026, 0);
 /** Set within a test. Test files share a process, so a timer that another one has left must not draw from the seed. */
 const isVirtual = new AsyncLocalStorage<true>();
@@ -29,17 +36,12 @@ export async function inVirtualTime<Result>(
   use: (time: VirtualTime) => Promise<Result>,
 ): Promise<Result> {
   const random = sequence(deriveKey([seed]));
-  const events: { at: number; owner: Owner; act: (() => void) | null }[] = [];
+  const events = createQueue();
   let current: Owner = { skew: 0 };
   let now = 0;
 
   const schedule = (owner: Owner, act: () => void, delay = 0) =>
-    insert({ at: now + Math.max(delay, 1), owner, act });
-
-  function insert(event: (typeof events)[number]) {
-    events.splice(events.findLastIndex(({ at }) => at <= event.at) + 1, 0, event);
-    return event;
-  }
+    events.insert({ at: now + Math.max(delay, 1), owner, act });
 
   function runAs<Result>(owner: Owner, act: () => Result): Result {
     current = owner;
@@ -49,13 +51,13 @@ export async function inVirtualTime<Result>(
   async function pass(duration: number): Promise<void> {
     const end = now + duration;
     await setImmediate();
-    while (events[0]?.at <= end) {
-      const event = events.shift()!;
+    while (events.firstTime() <= end) {
+      const event = events.shift();
       const { at, owner, act } = event;
       if (act === null || owner.isDead) continue;
       now = at;
       if (at < (owner.pausedUntil ?? 0)) {
-        insert(Object.assign(event, { at: owner.pausedUntil! }));
+        events.insert(Object.assign(event, { at: owner.pausedUntil! }));
         continue;
       }
       runAs(owner, act);
@@ -66,11 +68,15 @@ export async function inVirtualTime<Result>(
 
   const restores = [
     replace(globalThis, 'setTimeout', (act, delay) => schedule(current, act, delay)),
-    replace(globalThis, 'clearTimeout', (event) => event && Object.assign(event, { act: null })),
+    replace(
+      globalThis,
+      'clearTimeout',
+      (event?: Timer) => event && Object.assign(event, { act: null }),
+    ),
     replace(Date, 'now', () => START + Math.floor(now) + current.skew),
     replace(performance, 'now', () => now),
     replace(Math, 'random', random),
-    replace(crypto, 'getRandomValues', (array) => {
+    replace(crypto, 'getRandomValues', (array: Uint32Array) => {
       array.set(array.map(() => random() * 2 ** 32));
       return array;
     }),
@@ -82,8 +88,43 @@ export async function inVirtualTime<Result>(
   }
 }
 
-function replace(object: object, key: string, value: (...args) => unknown): () => void {
-  const original = object[key];
-  object[key] = (...args) => (isVirtual.getStore() ? value(...args) : original.apply(object, args));
+/** A binary heap. Timers with the same time keep their order. */
+function createQueue() {
+  const heap: { readonly timer: Timer; readonly serial: number }[] = [];
+  let serial = 0;
+  const isBefore = (a: number, b: number): boolean =>
+    a < heap.length && (heap[a].timer.at - heap[b].timer.at || heap[a].serial - heap[b].serial) < 0;
+
+  function swap(a: number, b: number): void {
+    [heap[a], heap[b]] = [heap[b], heap[a]];
+  }
+
+  return {
+    firstTime: (): number => heap[0]?.timer.at,
+    insert(timer: Timer): Timer {
+      let index = heap.push({ timer, serial: serial++ }) - 1;
+      for (; index > 0 && isBefore(index, (index - 1) >> 1); index = (index - 1) >> 1)
+        swap(index, (index - 1) >> 1);
+      return timer;
+    },
+    shift(): Timer {
+      swap(0, heap.length - 1);
+      const { timer } = heap.pop()!;
+      for (let index = 0; ; ) {
+        const left = 2 * index + 1;
+        const child = isBefore(left + 1, left) ? left + 1 : left;
+        if (!isBefore(child, index)) return timer;
+        swap(index, child);
+        index = child;
+      }
+    },
+  };
+}
+
+function replace(object: object, key: string, value: (...args: never[]) => unknown): () => void {
+  const original = Reflect.get(object, key);
+  Reflect.set(object, key, (...args: never[]) =>
+    isVirtual.getStore() ? value(...args) : original.apply(object, args),
+  );
   return () => Object.assign(object, { [key]: original });
 }
