@@ -35,6 +35,11 @@ suite_bench-entries() {
   measure 'Put with STATE_FILE' npm run --silent bench -- --state-file
 }
 
+suite bench-members long 35 'go namespaces root' '50 to 2,000 members beside memberlist: failures, writes, zones, joins and idle costs'
+suite_bench-members() {
+  measure 'failures, writes and joins, beside memberlist' npm run --silent bench -- --members
+}
+
 suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'
 suite_bench-live() {
   measure 'a live host beside bare Node' node bench/hosts/live.ts

@@ -3,7 +3,9 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ENTRY_ROWS, measureEntries } from './member/entries.ts';
+import { ENTRY_ROWS } from './member/entries.ts';
+import { MEMBER_ROWS } from './member/members.ts';
+import { measureRows } from './member/rows.ts';
 import { measureNodeServices, NODE_SERVICE_ROWS } from './node/node-services.ts';
 import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './simulator/protocols.ts';
 import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './simulator/rounds.ts';
@@ -39,8 +41,9 @@ Node services and their runner, with MinIO, on Linux:
   --node-services [a,b,…] [--beside <checkout>]
                        all, or some of ${Object.keys(NODE_SERVICE_ROWS).join(', ')}
 
-Members that carry entries, beside memberlist, with Go, as root on Linux:
-  --entries [a,b,…]    all, or some of ${Object.keys(ENTRY_ROWS).join(', ')}
+Members beside memberlist, with Go, as root on Linux:
+  --entries [a,b,…]    the entries of 50 members: all, or some of ${Object.keys(ENTRY_ROWS).join(', ')}
+  --members [a,b,…]    failures, writes and joins: all, or some of ${Object.keys(MEMBER_ROWS).join(', ')}
 
 One of the other measurements:
   --state-file         Put on a node with STATE_FILE, beside one without and a bare synced write
@@ -64,6 +67,7 @@ try {
       protocols: flag,
       'node-services': flag,
       entries: flag,
+      members: flag,
       'state-file': flag,
       epidemics: flag,
       best: flag,
@@ -80,8 +84,15 @@ try {
         table.beside,
       ),
     entries: () =>
-      measureEntries(
+      measureRows(
+        ENTRY_ROWS,
         parseRows('--entries', positionals[0] ?? 'all', Object.keys(ENTRY_ROWS)),
+        createFolder(),
+      ),
+    members: () =>
+      measureRows(
+        MEMBER_ROWS,
+        parseRows('--members', positionals[0] ?? 'all', Object.keys(MEMBER_ROWS)),
         createFolder(),
       ),
     'state-file': async () =>
@@ -103,7 +114,7 @@ try {
       `--${given.join(' and --')} are of different measurements: run them one by one`,
     );
   }
-  if (other !== 'entries' && !hasOwnRows && positionals.length > 0) {
+  if (!values.entries && !values.members && !hasOwnRows && positionals.length > 0) {
     throw new Error(`${positionals[0]} is no flag: --help lists them`);
   }
   const table = tableOf(values);

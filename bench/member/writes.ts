@@ -2,8 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median } from '../../src/base/statistics/index.ts';
 import { report } from '../../testing/report.ts';
-import { type Cluster, type Costs, MEMBERS, SURVIVORS } from './cluster.ts';
+import { findArrival } from './cluster.ts';
+import type { Costs, RealCluster } from './real-cluster.ts';
 
+export const MEMBERS = 50;
+/** They are the first group, and the other members the second. */
+export const SURVIVORS = 45;
 const MIN_SPEEDUP = 4;
 const MAX_IDLE_RATIO = 1.5;
 const WRITES = 21;
@@ -17,7 +21,7 @@ const IDLE_MS = 60_000;
 const COLUMNS = ['bytes', 'messages', 'wireBytes', 'packets', 'cpuMs'] as const;
 
 interface Result {
-  readonly cluster: Cluster;
+  readonly cluster: RealCluster;
   readonly times: Record<'healthy' | 'killed', number[]>;
   /** For each member and second. */
   readonly idle: Costs;
@@ -29,7 +33,7 @@ const mapCosts = (compute: (column: keyof Costs) => number): Costs =>
   Object.fromEntries(COLUMNS.map((column) => [column, compute(column)])) as Costs;
 
 /** Returns the result of an action, its duration, and the costs for each member and second. */
-async function meter<Value>(cluster: Cluster, act: () => Promise<Value>) {
+async function meter<Value>(cluster: RealCluster, act: () => Promise<Value>) {
   const before = await cluster.readCosts();
   const begin = performance.now();
   const value = await act();
@@ -40,7 +44,7 @@ async function meter<Value>(cluster: Cluster, act: () => Promise<Value>) {
 }
 
 /** Returns the milliseconds until all live members had each write, or Infinity. */
-async function timeWrites(cluster: Cluster, phase: string): Promise<number[]> {
+async function timeWrites(cluster: RealCluster, phase: string): Promise<number[]> {
   const written = new Map<string, number>();
   for (let index = 0; index < WRITES; index++) {
     const key = `${phase}-${index}.`;
@@ -50,15 +54,15 @@ async function timeWrites(cluster: Cluster, phase: string): Promise<number[]> {
   }
   await sleep(QUIET_MS);
   const times: number[] = [];
-  for (const [key, time] of written) times.push((await cluster.findArrival(key, 1)) - time);
+  for (const [key, time] of written) times.push((await findArrival(cluster, key, 1)) - time);
   return times;
 }
 
-async function measure(cluster: Cluster, offsetMs: number): Promise<Result> {
+async function measure(cluster: RealCluster, offsetMs: number): Promise<Result> {
   await sleep(2 * QUIET_MS + offsetMs);
   const healthy = await meter(cluster, () => timeWrites(cluster, 'healthy'));
   const { rates: idle } = await meter(cluster, () => sleep(IDLE_MS));
-  await cluster.kill();
+  await cluster.fail(1, 'silent');
   const killed = await timeWrites(cluster, 'killed');
   const write = mapCosts(
     (column) => ((healthy.rates[column] - idle[column]) * healthy.seconds) / WRITES,
@@ -121,7 +125,7 @@ function compare([ours, theirs, eager]: Result[]): void {
 }
 
 /** Prints and checks the figures. Each delay has a cluster of Gossip, of memberlist, and of an eager memberlist. */
-export async function compareWrites(clusters: readonly Cluster[]): Promise<void> {
+export async function compareWrites(clusters: readonly RealCluster[]): Promise<void> {
   // The clusters take turns to write, so that they compete less for the cores.
   const results = await Promise.all(
     clusters.map((cluster, index) =>

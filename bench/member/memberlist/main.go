@@ -6,7 +6,6 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
-	"io"
 	"log"
 	"math"
 	"os"
@@ -26,17 +25,11 @@ func must[T any](value T, err error) T {
 
 func start(port int, interval time.Duration) *member {
 	config := memberlist.DefaultLANConfig()
-	m := &member{entries: map[string]entry{}}
-	m.queue.RetransmitMult = config.RetransmitMult
-	m.queue.NumNodes = func() int { return int(m.known.Load()) }
 	config.Name = fmt.Sprint("n", port)
 	config.BindAddr, config.BindPort = "10.79.0.1", port
 	config.AdvertiseAddr, config.AdvertisePort = "10.79.0.2", port
-	config.SecretKey = []byte("0123456789abcdef0123456789abcdef")
 	config.GossipInterval = interval
-	config.Delegate, config.Events, config.LogOutput = m, m, io.Discard
-	m.list = must(memberlist.Create(config))
-	return m
+	return create(config)
 }
 
 // join calls the seed until that brings no more members. A missed announcement would otherwise take a minute to repair.
@@ -50,10 +43,12 @@ func (m *member) join(seed string) {
 }
 
 func describe(members []*member, prefix string, started int64) map[string]int64 {
-	status := map[string]int64{"started": started, "known": math.MaxInt64, "keys": 0, "last": 0}
+	status := map[string]int64{"started": started, "known": math.MaxInt64, "most": 0, "changed": 0, "keys": 0, "last": 0}
 	holders, last := map[string]int{}, map[string]int64{}
 	for _, m := range members {
 		status["known"] = min(status["known"], m.known.Load())
+		status["most"] = max(status["most"], m.known.Load())
+		status["changed"] = max(status["changed"], m.changed.Load())
 		m.mutex.Lock()
 		for key, entry := range m.entries {
 			holders[key]++
@@ -71,7 +66,7 @@ func describe(members []*member, prefix string, started int64) map[string]int64 
 }
 
 func main() {
-	started := time.Now().UnixMilli()
+	started := now()
 	interval, firstPort := must(time.ParseDuration(os.Args[1])), must(strconv.Atoi(os.Args[3]))
 	members := make([]*member, must(strconv.Atoi(os.Args[4])))
 	for index := range members {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -9,11 +10,16 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
+var epoch = time.Unix(0, 0)
+
+func now() int64 { return time.Since(epoch).Milliseconds() }
+
 // A member passes on each new entry through memberlist's queue of broadcasts, and gives all of them to a joiner.
 type member struct {
 	list    *memberlist.Memberlist
 	queue   memberlist.TransmitLimitedQueue
 	known   atomic.Int64
+	changed atomic.Int64
 	mutex   sync.Mutex
 	entries map[string]entry
 }
@@ -23,6 +29,21 @@ type entry struct {
 	arrived int64
 }
 
+func create(config *memberlist.Config) *member {
+	m := &member{entries: map[string]entry{}}
+	m.queue.RetransmitMult = config.RetransmitMult
+	m.queue.NumNodes = func() int { return int(m.known.Load()) }
+	config.SecretKey = []byte("0123456789abcdef0123456789abcdef")
+	config.Delegate, config.Events, config.LogOutput = m, m, io.Discard
+	m.list = must(memberlist.Create(config))
+	return m
+}
+
+func (m *member) count(change int64) {
+	m.changed.Store(now())
+	m.known.Add(change)
+}
+
 // add returns whether the entry is new.
 func (m *member) add(line string) bool {
 	m.mutex.Lock()
@@ -30,7 +51,7 @@ func (m *member) add(line string) bool {
 	key, _, _ := strings.Cut(line, " ")
 	_, isKnown := m.entries[key]
 	if !isKnown {
-		m.entries[key] = entry{line, time.Now().UnixMilli()}
+		m.entries[key] = entry{line, now()}
 	}
 	return !isKnown
 }
@@ -65,8 +86,8 @@ func (m *member) MergeRemoteState(state []byte, _ bool) {
 }
 
 func (m *member) NodeMeta(int) []byte           { return nil }
-func (m *member) NotifyJoin(*memberlist.Node)   { m.known.Add(1) }
-func (m *member) NotifyLeave(*memberlist.Node)  { m.known.Add(-1) }
+func (m *member) NotifyJoin(*memberlist.Node)   { m.count(1) }
+func (m *member) NotifyLeave(*memberlist.Node)  { m.count(-1) }
 func (m *member) NotifyUpdate(*memberlist.Node) {}
 
 type broadcast string
