@@ -5,6 +5,7 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { GossipError, inputError } from '../base/errors/index.ts';
 import { Gossip } from '../base/gen/gossip/gossip_pb.ts';
 import { EntryService } from '../base/gen/gossip/v1/entries_pb.ts';
+import { MemberService } from '../base/gen/gossip/v1/members_pb.ts';
 import {
   NewsService,
   NodeService,
@@ -35,6 +36,7 @@ const METHODS = {
   put,
   list,
   inspectEntry,
+  listMembers: MemberService.method.list,
 };
 type Methods = typeof METHODS;
 

@@ -81,7 +81,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     const inspector = createInspector(address, { token, credentials });
     try {
       const found = await describeServer(inspector, address, { token, credentials });
-      if ('client' in found) return done(await inspectNode(found, { token, credentials }, flags));
+      if ('client' in found) return done(await inspectNode(found, flags));
       if (flags.why !== undefined) await explain(inspector, flags.why, flags.format);
       else if (flags.watch)
         done(await untilInterrupted((signal) => watch(inspector, flags.format, signal)));
@@ -109,19 +109,19 @@ async function describeServer(
 /** Shows or watches a node service, and returns the exit code. */
 async function inspectNode(
   node: ConnectedNode,
-  identity: Identity,
   { why, watch, format }: InspectFlags,
 ): Promise<number> {
   const toJsonText = (state: NodeState, indent?: number) =>
     JSON.stringify(toJson(NodeStateSchema, state, JSON_OPTIONS), null, indent);
   if (!watch) {
+    const notAlive = why === undefined && format !== 'json' ? await listNotAlive(node) : [];
     node.client.close();
     if (why !== undefined)
       throw inputError(
         '--why needs a host, but this is a node service, which does not record its picks: remove --why to see its weights',
       );
     if (format === 'json') console.log(toJsonText(node.state, 2));
-    else console.log(nodeText(node.address, node.state, await listNotAlive(node, identity)));
+    else console.log(nodeText(node.address, node.state, notAlive));
     return 0;
   }
   return untilInterrupted(async (signal) => {
