@@ -6,6 +6,7 @@ import type { Owner, VirtualTime } from '../../src/member/virtual-time.fixture.t
 import { REUSE_WINDOW_MS } from '../../src/transport/tcp/client.ts';
 import { formatPeerMessage } from '../../src/transport/tcp/messages.ts';
 import {
+  CONNECTIONS,
   type ConnectedTransport,
   EXCHANGE_DEADLINE,
   type PeerMessage,
@@ -110,7 +111,7 @@ export function createVirtualNetwork(time: VirtualTime, delay: number): VirtualN
   function addHost(zone: string): Host {
     const ip = `127.1.${hosts.size >> 8}.${hosts.size & 255}`;
     const transport: ConnectedTransport = {
-      connections: {
+      [CONNECTIONS]: {
         onClose: (onClose) => Object.assign(host, { onClose }),
         advertiseAsSeenBy() {},
       },

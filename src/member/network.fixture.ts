@@ -8,7 +8,7 @@ import type {
   PeerReply,
   PeerTransport,
 } from '../transport/transport.ts';
-import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
+import { CONNECTIONS, EXCHANGE_DEADLINE } from '../transport/transport.ts';
 import { withReadyState } from './saved/ready-state.fixture.ts';
 import { inVirtualTime, type Owner, type VirtualTime } from './virtual-time.fixture.ts';
 
@@ -123,7 +123,7 @@ function createNetwork(time: VirtualTime) {
     const { host = name, skew = 0, wasReady, ...options } = given;
     const owner = { name, skew, lines: [] as string[] };
     const transport: ConnectedTransport = {
-      connections: {
+      [CONNECTIONS]: {
         onClose: (listener) => closeListeners.set(owner, listener),
         advertiseAsSeenBy() {},
       },

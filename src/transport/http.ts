@@ -6,6 +6,7 @@ import type { Endpoint } from '../server/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../server/token.ts';
 import {
   adviseOnToken,
+  CONNECTIONS,
   type ConnectedTransport,
   EXCHANGE_DEADLINE,
   isPlainMessage,
@@ -88,7 +89,7 @@ export function createHttpTransport(
   return {
     receive: (message) => receive(message),
     address: () => others?.address?.(),
-    connections: others?.connections,
+    [CONNECTIONS]: others?.[CONNECTIONS],
     async listen(name, answer) {
       const listener = await others?.listen(name, answer);
       receive = answer;

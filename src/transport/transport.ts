@@ -84,8 +84,11 @@ export interface Connections {
   advertiseAsSeenBy(address: string): void;
 }
 
+/** A custom transport may well have a field named `connections`. */
+export const CONNECTIONS = Symbol('connections');
+
 export interface ConnectedTransport extends PeerTransport {
-  readonly connections?: Connections;
+  readonly [CONNECTIONS]?: Connections;
 }
 
 /** What a transport knows of its node. The node's options of the same names describe the fields. */

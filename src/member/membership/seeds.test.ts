@@ -1,11 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { testCluster } from '../../node/cluster.fixture.ts';
 import { createNodePlatform } from '../../node/node-platform.ts';
 import type { Platform } from '../../node/open-node.ts';
 import type { EmbeddedNode } from '../../node/options.ts';
 import { createService, WEB_PLATFORM } from '../../node/service.ts';
 import { timedTest } from '../../server/within.fixture.ts';
+import { createMemoryTransport } from '../../transport/memory.ts';
 import { TOKEN, withNetwork } from '../network.fixture.ts';
 
 const OPTIONS = { period: '20ms', peerToken: TOKEN, log() {} };
@@ -42,6 +44,11 @@ test('a seed may start later, and is logged once a minute until then', () =>
     await pass(3000);
     for (const node of [a, b]) assert.equal(node.members(), ['a', 'b']);
   }));
+
+testCluster('a custom transport may have fields of its own', async ({ embed }) => {
+  const transport = { ...createMemoryTransport(), connections: new Map() };
+  assert.equal((await embed('a', { join: ['a'], transport })).members(), ['a']);
+});
 
 test('a seed may be a load balancer that first leads each node to itself', () =>
   withNetwork(async (network) => {

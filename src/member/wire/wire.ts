@@ -4,6 +4,7 @@ import { quoted } from '../../base/text/index.ts';
 import { locate } from '../../transport/names.ts';
 import {
   adviseOnToken,
+  CONNECTIONS,
   type ConnectedTransport,
   type Connections,
   deliver,
@@ -107,7 +108,7 @@ export function createWire(
 
   return {
     origin: seal.origin,
-    connections: transport.connections,
+    connections: transport[CONNECTIONS],
     addFields(describe) {
       describeMore = describe;
     },

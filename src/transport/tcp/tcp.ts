@@ -6,6 +6,7 @@ import { recall } from '../../server/lookup.ts';
 import { isLocalNode, listAddresses, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
 import {
   adviseOnToken,
+  CONNECTIONS,
   type ConnectedTransport,
   EXCHANGE_DEADLINE,
   isSealedMessage,
@@ -92,7 +93,7 @@ export function createTcpTransport(
 
   return {
     address: () => ownHost && formatAddress({ host: ownHost, port }),
-    connections: {
+    [CONNECTIONS]: {
       onClose(listener) {
         onClose = listener;
       },
