@@ -94,7 +94,7 @@ function nodeCommand(done: (code: number) => void): Command {
     )
     .option(
       '--variables <file>',
-      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS, GOSSIP_PATH_PREFIX, GOSSIP_PERIOD and STATE_FILE; a pod gives the URL of its runner",
+      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS, GOSSIP_PATH_PREFIX, GOSSIP_PERIOD, STATE_FILE and ZONE; a pod gives the URL of its runner",
     )
     // bin/gossip.js reads it, before this code is loaded.
     .addOption(new Option('--large-heap', 'prefer speed to a small heap').hideHelp())

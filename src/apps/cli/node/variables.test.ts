@@ -46,6 +46,18 @@ timedTest(
   },
 );
 
+test('the environment adds the zone, unless the file has one', () =>
+  inFolder({ 'a.env': 'HOSTNAME=a', 'b.env': 'ZONE=west' }, async (folder) => {
+    const read = async (file) =>
+      (await readVariables(join(folder, file), {}, new AbortController().signal))[0].ZONE;
+    process.env.ZONE = 'east';
+    try {
+      assert.equal([await read('a.env'), await read('b.env')], ['east', 'west']);
+    } finally {
+      delete process.env.ZONE;
+    }
+  }));
+
 timedTest('with TLS, a pod asks only a server that has the certificate of the runner', async () => {
   const certificates = await makeCertificates(new Date(Date.now() + 3_600_000), ['127.0.0.1']);
   const pages = { '/': () => textPage('HOSTNAME=a') };
