@@ -1,6 +1,12 @@
 /** The pods and volumes of a cluster whose nodes take their own turns. */
 import { createHash } from 'node:crypto';
-import type { V1Container, V1EnvVar, V1Probe, V1StatefulSetSpec } from '@kubernetes/client-node';
+import type {
+  V1Container,
+  V1EnvVar,
+  V1PodSpec,
+  V1Probe,
+  V1StatefulSetSpec,
+} from '@kubernetes/client-node';
 import { nodeOptions } from '../../simulator/estimate/index.ts';
 import type { Json } from '../api/index.ts';
 import { HOST_PORT, PEER_PORT } from '../operator/names.ts';
@@ -20,6 +26,8 @@ const IMAGE_GROUP = 1000;
 const MEMORY = { request: '128Mi', limit: '1Gi' };
 /** How long a pod that is deleted goes on serving, so that the Service drops it before it refuses writes. */
 const DRAIN_SECONDS = 5;
+/** A label of machines. From Kubernetes 1.35 on, a pod gets it from its machine. */
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 /** Returns the folder in which pods find the files of a ConfigMap or a Secret. */
 export function locateFiles(kind: string): string {
@@ -45,6 +53,7 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
         automountServiceAccountToken: false,
         // A new volume belongs to root, unless the pod names a group.
         securityContext: { ...RESTRICTED.pod, fsGroup: IMAGE_GROUP },
+        ...buildPlacement(labels),
         containers: [buildContainer(cluster)],
         volumes: [
           ...Object.keys(files).map((kind) => ({
@@ -61,6 +70,23 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
       },
     ],
+  };
+}
+
+/** These are only preferences, so pods also start without zones, and while a zone is down or full. */
+function buildPlacement(matchLabels: Record<string, string>): Partial<Json<V1PodSpec>> {
+  const labelSelector = { matchLabels };
+  const podAffinityTerm = { labelSelector, topologyKey: 'kubernetes.io/hostname' };
+  return {
+    topologySpreadConstraints: [
+      { labelSelector, topologyKey: ZONE_LABEL, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' },
+    ],
+    // Any constraint ends the scheduler's own spread over machines, and a second one would ignore those without a zone.
+    affinity: {
+      podAntiAffinity: {
+        preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }],
+      },
+    },
   };
 }
 
@@ -101,6 +127,8 @@ function buildEnvironment({ name, variables }: StandaloneCluster): Json<V1EnvVar
   });
   return [
     { name: 'HOSTNAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    // It is empty if the pod lacks the label.
+    { name: 'ZONE', valueFrom: { fieldRef: { fieldPath: `metadata.labels['${ZONE_LABEL}']` } } },
     ...Object.entries(variables).map(([key, value]) => ({ name: key, value })),
     { name: 'STATE_FILE', value: `${STATE_FOLDER}/state.json` },
     { name: 'NODE_OPTIONS', value: nodeOptions(MEMORY.limit) },

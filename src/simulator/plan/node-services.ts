@@ -44,11 +44,15 @@ const IN_MEMORY = msg`simulate it with ${setting({ deployment: 'memory' })}`;
  * @param inMemory how the user can simulate it instead
  * @throws GossipError `input` that names the alternative
  */
-export function validateForNodeServices(plan: SimulationPlan, inMemory: Message = IN_MEMORY): void {
+export function validateForNodeServices(
+  plan: SimulationPlan,
+  inMemory: Message = IN_MEMORY,
+  maxNodes?: number,
+): void {
   const [problem] = findProblems(plan, inMemory);
   if (problem !== undefined) throw inputError(msg`${plan.name}: ${problem}`);
   for (const { source } of plan.graphs)
-    validateNodeCount(source.name, source.graph.nodeCount, inMemory);
+    validateNodeCount(source.name, source.graph.nodeCount, inMemory, maxNodes);
 }
 
 /** Whether node services can run a plan. */
@@ -63,7 +67,7 @@ export function fitsNodeServices(plan: SimulationPlan): boolean {
 }
 
 /** Validates plans for one set of node services, and returns their only graph. Throws GossipError `input`. */
-export function requireOneGraph(plans: readonly SimulationPlan[]): PlannedGraph {
+export function requireOneGraph(plans: readonly SimulationPlan[], maxNodes?: number): PlannedGraph {
   const [plan] = plans;
   if (plans.length > 1 || plan.graphs.length > 1) {
     const given =
@@ -75,7 +79,7 @@ export function requireOneGraph(plans: readonly SimulationPlan[]): PlannedGraph 
     );
   }
   // The commands for one set of nodes cannot simulate in memory themselves.
-  validateForNodeServices(plan, 'simulate it with gossip run --deployment memory');
+  validateForNodeServices(plan, 'simulate it with gossip run --deployment memory', maxNodes);
   return plan.graphs[0];
 }
 
@@ -84,14 +88,15 @@ export function validateNodeCount(
   graph: string,
   nodes: number,
   inMemory: Message = IN_MEMORY,
+  maxNodes = MAX_NODE_SERVICES,
 ): void {
   if (nodes < 2)
     throw inputError(
       msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but a node service needs a neighbor: use a graph with an edge, or ${inMemory}`,
     );
-  if (nodes <= MAX_NODE_SERVICES) return;
+  if (nodes <= maxNodes) return;
   throw inputError(
-    msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(MAX_NODE_SERVICES, 'node service')} can run: ${inMemory}`,
+    msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(maxNodes, 'node service')} can run: ${inMemory}`,
   );
 }
 

@@ -48,7 +48,7 @@ import {
 } from './nodes.ts';
 import { checkForOwnClocks, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
-import { validateMemberCount, writeStatefulSet } from './stateful-set.ts';
+import { isJoining, validateMemberCount, writeStatefulSet } from './stateful-set.ts';
 import { locateTokens, writeWithTokens } from './tokens.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
@@ -219,9 +219,14 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   // As a setting, the period would ask for a timed simulation. Nodes with a period start only once.
   const settings = { ...flags, period: undefined, ...(period && { redraw: 'graph' }) };
   const all = await planFromFlags(paths, { ...settings, format: 'table', jobs: 1 });
-  const graph = requireOneGraph(all.map(({ plan }) => plan));
   const [planned] = all;
   const { plan } = planned;
+  // Pods that join have no graph, and a limit of their own.
+  const maxNodes = period && format === 'kubernetes' && isJoining(plan) ? Infinity : undefined;
+  const graph = requireOneGraph(
+    all.map(({ plan }) => plan),
+    maxNodes,
+  );
   plan.warnings.forEach(notice);
   if (period) checkForOwnClocks(planned);
   if (format === 'kubernetes') {
@@ -274,7 +279,7 @@ function validateFlags(flags: ConfigureFlags): void {
       "--image does not apply to a Simulation, whose pods have the operator's image: remove the flag, or add --period",
     );
   if (period && format === 'kubernetes') validateMemberCount(Number(flags.nodes));
-  validateRequestedNodes(flags.nodes, 'simulate it with gossip run --deployment memory');
+  else validateRequestedNodes(flags.nodes, 'simulate it with gossip run --deployment memory');
   // A folder in a container would be lost with it.
   if (results !== undefined && (format === 'compose' || !isFolder(results)))
     parseS3Address(results);

@@ -10,6 +10,7 @@ import { readNodeOptions } from '../../../node/environment.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const TOKENS = { GOSSIP_TOKEN: 'a'.repeat(16), PEER_TOKEN: 'b'.repeat(16) };
+const ZONE = 'topology.kubernetes.io/zone';
 const FILES = {
   'sites.csv': 'from,to\nSão Paulo,Lima\nLima,Quito\n',
   'code/even.js': `export default {
@@ -62,9 +63,31 @@ test('the pods may look up names over UDP and TCP, also on OpenShift', async () 
 
 test('another number of nodes changes only the replicas', async () => {
   const five = await readObjects('--nodes', '5');
-  const eight = await readObjects('--nodes', '8');
-  five['StatefulSet/gossip'].spec.replicas = 8;
-  assert.equal(five, eight);
+  const most = await readObjects('--nodes', '2048');
+  five['StatefulSet/gossip'].spec.replicas = 2048;
+  assert.equal(five, most);
+});
+
+test('the pods prefer other zones and machines, but require neither', async () => {
+  const { selector, template } = (await readObjects('--nodes', '3'))['StatefulSet/gossip'].spec;
+  const { topologySpreadConstraints, affinity } = template.spec;
+  assert.equal(topologySpreadConstraints, [
+    { labelSelector: selector, topologyKey: ZONE, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' },
+  ]);
+  const podAffinityTerm = { labelSelector: selector, topologyKey: 'kubernetes.io/hostname' };
+  assert.equal(affinity.podAntiAffinity, {
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }],
+  });
+});
+
+test("a node has the zone in its pod's label, and none if that is missing", async () => {
+  const { template } = (await readObjects('--nodes', '3'))['StatefulSet/gossip'].spec;
+  const [{ env }] = template.spec.containers;
+  const { valueFrom } = env.find(({ name }) => name === 'ZONE');
+  assert.is(valueFrom.fieldRef.fieldPath, `metadata.labels['${ZONE}']`);
+  const variables = Object.fromEntries(env.map(({ name, value }) => [name, value]));
+  const read = (ZONE) => readNodeOptions({ ...variables, ...TOKENS, HOSTNAME: 'a', ZONE }).zone;
+  assert.equal(['eu-west-1a', ''].map(read), ['eu-west-1a', undefined]);
 });
 
 test("in a graph, each pod has a file with its label, and its node has the pod's name", () =>
@@ -128,8 +151,8 @@ test('warns of a file that kubectl apply may refuse, and refuses one that no Con
 
 test('refuses what the pods could not do, or would ignore', async () => {
   for (const [flags, message] of [
-    ['--nodes 257', 'at most 256 pods'],
-    ['--nodes 20000', 'at most 256 pods'],
+    ['--nodes 2049', 'at most 2,048 pods'],
+    ['--nodes 20000', 'at most 2,048 pods'],
     ['--nodes 3 --algorithm community_based', 'needs measures of a graph'],
     ['--nodes 3 --seed 1', '--seed does not apply to the pods of --nodes'],
     ['--nodes 3 --start numbers', '--start does not apply to the pods of --nodes'],

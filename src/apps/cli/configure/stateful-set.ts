@@ -84,7 +84,7 @@ export async function writeStatefulSet(
 ): Promise<void> {
   const { plan } = planned;
   const [{ source }] = plan.graphs;
-  const joins = plan.spec.nodes !== undefined && plan.spec.nodeTable === undefined;
+  const joins = isJoining(plan);
   const { name = joins ? DEFAULT_NAME : source.name, image = IMAGE, output } = flags;
   const { namespace, tls = true } = flags;
   if (!isClusterName(name))
@@ -123,6 +123,11 @@ ${folder ? `# Store their certificate there too, and again after each renewal:\n
   notice(`clients trust them with ${locateAuthority(folder).cert}. ${describeAuthority(folder)}`);
 }
 
+/** Whether the pods of a plan join each other, and follow no graph. */
+export function isJoining({ spec }: SimulationPlan): boolean {
+  return spec.nodes !== undefined && spec.nodeTable === undefined;
+}
+
 /** Returns the command that creates or updates the Secret with the certificate. Running pods follow it. */
 function formatStoreCertificate(folder: string, name: string, kubectl: string): string {
   const { cert, key } = locateCertificate(folder, 'node');
@@ -148,7 +153,7 @@ function createJoinVariables(planned: PlannedSimulation, name: string, period: s
 export function validateMemberCount(nodes: number): void {
   if (nodes > MAX_MEMBERS)
     throw inputError(
-      `--nodes is ${nodes}, but at most ${MAX_MEMBERS} pods can join one cluster: use fewer, or give a graph instead`,
+      `--nodes is ${nodes}, but at most ${formatCount(MAX_MEMBERS, 'pod')} can join one cluster: use fewer, or make several clusters with --name`,
     );
 }
 
