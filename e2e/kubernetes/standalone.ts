@@ -1,6 +1,6 @@
 // node e2e/kubernetes/standalone.ts: disturbs the clusters of `gossip configure --period --format kubernetes` while a
-// client writes, and checks that no acknowledged write is lost. On the cluster that KUBECONFIG names, which needs
-// Gossip's image but no operator.
+// client writes, and checks that no acknowledged write is lost, and what the pods know of each other. On the cluster
+// that KUBECONFIG names, which needs Gossip's image but no operator.
 import assert from 'node:assert/strict';
 import { execFileSync, execSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -8,9 +8,17 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gossip, gossipWith } from '../../src/apps/cli/command.fixture.ts';
 import { daysAgo } from '../../src/apps/cli/configure/days-ago.fixture.ts';
-import { PATIENCE, until } from '../../testing/kubernetes/kubectl.ts';
+import { ZONE_LABEL } from '../../src/kubernetes/standalone/stateful-set.ts';
+import { kubectl, PATIENCE, until } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode, skip } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import {
+  countSynced,
+  deleteByForce,
+  killProcess,
+  waitForLoss,
+  withWatches,
+} from './standalone/members.ts';
 import {
   createNamespace,
   deleteNamespace,
@@ -25,12 +33,18 @@ import {
 /** Longer than a node waits for neighbors that it cannot reach, before it is ready without them. */
 const REJECTED_MS = 20_000;
 const folder = temporaryFolder();
+/** Older versions do not copy the zone of a machine to its pods. */
+const hasPodZones =
+  Number.parseInt(JSON.parse(kubectl(['version', '-o', 'json'])).serverVersion.minor, 10) >= 35;
+/** The machines without a zone, which get one for a part of the checks. */
+const zoneless = kubectl(['get', 'nodes', '-l', `!${ZONE_LABEL}`, '-o', 'name']).match(/\S+/g);
 
 createNamespace(8 + 5);
 try {
   await checkJoining();
   if (exitCode() === 0) await checkGraph();
 } finally {
+  labelMachines(`${ZONE_LABEL}-`);
   deleteNamespace();
 }
 process.exitCode = exitCode();
@@ -48,10 +62,18 @@ async function checkJoining(): Promise<void> {
       await spread(name, 'first');
     },
   );
+  await step('the members have no zone unless their machines have one', () => checkZones(name));
   const stopWriter = startWriter(name);
   await step('a renewal replaces no pod, and changes no client', () => renew(name));
-  await step('a deleted pod returns', async () => {
-    inNamespace('delete', 'pod', `${name}-2`);
+  await step('all know of a pod whose process is killed', async () => {
+    await timeLoss(name, 'kill -9', killProcess);
+    await until('the container runs again', PATIENCE, () => {
+      const { restarts, isReady } = listPods(name)[2];
+      return restarts === 1 && isReady;
+    });
+  });
+  await step('all know of a pod that is deleted by force, and it returns', async () => {
+    await withoutNewPods(() => timeLoss(name, 'kubectl delete --force', deleteByForce));
     await settle(name, 5);
   });
   for (const replicas of [8, 4]) {
@@ -61,10 +83,11 @@ async function checkJoining(): Promise<void> {
       await spread(name, `among-${replicas}`);
     });
   }
-  await step('a rolling restart replaces all pods', async () => {
-    inNamespace('rollout', 'restart', 'statefulset', name);
-    await settle(name, 4);
-  });
+  labelMachines(`${ZONE_LABEL}=east`);
+  await step('a rolling restart replaces all pods, and shows only left and alive', () =>
+    roll(name),
+  );
+  await step('the members have the zones of their machines', () => checkZones(name));
   await step('a wrong PEER_TOKEN stops a rolling restart at the first pod', () =>
     rollWrongToken(name),
   );
@@ -96,6 +119,62 @@ async function renew(name: string): Promise<void> {
   for (const suffix of ['', '.svc', '.svc.cluster.local'])
     runClient(name, 'list', `${name}.${NAMESPACE}${suffix}`);
   assert.deepEqual(listPods(name), before);
+}
+
+function labelMachines(label: string): void {
+  if (zoneless) kubectl(['label', ...zoneless, label]);
+}
+
+/** Waits until each pod lists itself and the others with the zones of their machines. */
+async function checkZones(name: string): Promise<void> {
+  const pods = listPods(name);
+  const readZone = (machine: string) =>
+    JSON.parse(kubectl(['get', 'node', machine, '-o', 'json'])).metadata.labels[ZONE_LABEL];
+  const zones = new Map(
+    pods.map(({ pod, machine }) => [pod, hasPodZones ? readZone(machine) : undefined]),
+  );
+  for (const { host } of pods) {
+    await until(`${host} knows the zones ${[...zones.values()]}`, PATIENCE, () => {
+      const members = runClient(name, 'members', host) as Record<string, string>[];
+      const alive = members.filter(({ status }) => status === 'alive');
+      return alive.length > 2 && alive.every(({ name, zone }) => zone === zones.get(name));
+    });
+  }
+}
+
+/** Only prints how soon the others know of a killed pod, because that depends on the load of the machine. */
+function timeLoss(name: string, how: string, kill: (pod: string) => number): Promise<void> {
+  const pods = listPods(name);
+  return withWatches(
+    name,
+    pods.map(({ host }) => host),
+    async (messages) => {
+      const killedAt = kill(pods[2].pod);
+      const losses = await waitForLoss(messages, pods[2].pod, pods.length - 1);
+      const times = losses.map(({ status, at }) => `${status} after ${at - killedAt} ms`);
+      console.log(`      ${how}: ${times.join(', ')}`);
+    },
+  );
+}
+
+function roll(name: string): Promise<void> {
+  const pods = listPods(name);
+  return withWatches(
+    name,
+    pods.map(({ host }) => host),
+    async (messages) => {
+      inNamespace('rollout', 'restart', 'statefulset', name);
+      await settle(name, pods.length);
+      await until(
+        'the new pods are watched',
+        PATIENCE,
+        () => countSynced(messages) === pods.length,
+      );
+      const others = messages.filter(({ status }) => status === 'suspect' || status === 'failed');
+      assert.equal(others.length, 0, JSON.stringify(others));
+      for (const { pod } of pods) await waitForLoss(messages, pod, pods.length - 1);
+    },
+  );
 }
 
 async function rollWrongToken(name: string): Promise<void> {
@@ -134,6 +213,7 @@ async function checkGraph(): Promise<void> {
     startClient(name);
     await settle(name, 5);
   });
+  await step('the sites have the zones of their machines', () => checkZones(name));
   const stopWriter = startWriter(name);
   await step('the same graph replaces no pod', async () => {
     const before = listPods(name);
@@ -193,8 +273,10 @@ function selectPods(name: string): string {
 
 function listPods(name: string) {
   const { items } = JSON.parse(inNamespace('get', 'pods', '-l', selectPods(name), '-o', 'json'));
-  return items.map(({ metadata, status }) => ({
+  return items.map(({ metadata, spec, status }) => ({
     uid: metadata.uid,
+    pod: metadata.name,
+    machine: spec.nodeName,
     host: `${metadata.name}.${name}-peers.${NAMESPACE}.svc`,
     revision: metadata.labels['controller-revision-hash'],
     restarts: status.containerStatuses?.[0].restartCount,

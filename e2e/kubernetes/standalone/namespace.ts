@@ -10,6 +10,7 @@ import { kubectl, PATIENCE } from '../../../testing/kubernetes/kubectl.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 
 export const NAMESPACE = 'gossip-standalone';
+export const IMAGE = 'localhost/gossip:dev';
 const CLIENT = fileURLToPath(new URL('client.ts', import.meta.url));
 
 /** Runs kubectl in the namespace, and returns its output. */
@@ -73,7 +74,7 @@ function createVolume(folder: string, name: string): void {
 export function startClient(cluster: string): void {
   const container = {
     name: 'client',
-    image: 'localhost/gossip:dev',
+    image: IMAGE,
     command: ['node', '-e', 'process.on("SIGTERM", process.exit); setInterval(() => {}, 1e6)'],
     envFrom: [{ secretRef: { name: `${cluster}-tokens` } }],
     securityContext: RESTRICTED.container,
@@ -107,7 +108,8 @@ export function startClient(cluster: string): void {
   );
 }
 
-function toClientArguments(cluster: string, args: string[]): string[] {
+/** Returns the arguments of kubectl that run a command of client.ts. */
+export function toClientArguments(cluster: string, args: string[]): string[] {
   const pod = `client-of-${cluster}`;
   return ['-n', NAMESPACE, 'exec', '-i', pod, '--', 'node', '/client/client.ts', ...args];
 }
