@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type {
   V1Container,
   V1EnvVar,
-  V1PodSpec,
+  V1PodAntiAffinity,
   V1Probe,
   V1StatefulSetSpec,
 } from '@kubernetes/client-node';
@@ -53,7 +53,7 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
         automountServiceAccountToken: false,
         // A new volume belongs to root, unless the pod names a group.
         securityContext: { ...RESTRICTED.pod, fsGroup: IMAGE_GROUP },
-        ...buildPlacement(labels),
+        affinity: { podAntiAffinity: avoidSameZone(labels) },
         containers: [buildContainer(cluster)],
         volumes: [
           ...Object.keys(files).map((kind) => ({
@@ -73,21 +73,13 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
   };
 }
 
-/** These are only preferences, so pods also start without zones, and while a zone is down or full. */
-function buildPlacement(matchLabels: Record<string, string>): Partial<Json<V1PodSpec>> {
-  const labelSelector = { matchLabels };
-  const podAffinityTerm = { labelSelector, topologyKey: 'kubernetes.io/hostname' };
-  return {
-    topologySpreadConstraints: [
-      { labelSelector, topologyKey: ZONE_LABEL, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' },
-    ],
-    // Any constraint ends the scheduler's own spread over machines, and a second one would ignore those without a zone.
-    affinity: {
-      podAntiAffinity: {
-        preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }],
-      },
-    },
-  };
+/**
+ * It is only a preference, so pods also start without zones, and while a zone is down or full. A topology spread
+ * constraint would replace the scheduler's default ones, which spread the pods over machines.
+ */
+function avoidSameZone(matchLabels: Record<string, string>): Json<V1PodAntiAffinity> {
+  const podAffinityTerm = { labelSelector: { matchLabels }, topologyKey: ZONE_LABEL };
+  return { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
 }
 
 function buildContainer(cluster: StandaloneCluster): Json<V1Container> {

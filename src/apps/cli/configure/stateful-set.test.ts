@@ -68,13 +68,11 @@ test('another number of nodes changes only the replicas', async () => {
   assert.equal(five, most);
 });
 
-test('the pods prefer other zones and machines, but require neither', async () => {
+test('the pods prefer other zones, and keep the default spread over machines', async () => {
   const { selector, template } = (await readObjects('--nodes', '3'))['StatefulSet/gossip'].spec;
   const { topologySpreadConstraints, affinity } = template.spec;
-  assert.equal(topologySpreadConstraints, [
-    { labelSelector: selector, topologyKey: ZONE, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' },
-  ]);
-  const podAffinityTerm = { labelSelector: selector, topologyKey: 'kubernetes.io/hostname' };
+  assert.is(topologySpreadConstraints, undefined);
+  const podAffinityTerm = { labelSelector: selector, topologyKey: ZONE };
   assert.equal(affinity.podAntiAffinity, {
     preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }],
   });
