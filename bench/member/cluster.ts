@@ -8,7 +8,8 @@
 import { randomBytes } from 'node:crypto';
 
 const POLL_MS = 250;
-const PATIENCE_MS = 90_000;
+/** A member of memberlist that has missed an announcement waits for an exchange of state, which takes minutes. */
+const PATIENCE_MS = 300_000;
 
 /** A name, and the command that starts its members. */
 export interface System {
