@@ -24,6 +24,8 @@ link set mirror up txqueuelen 10000
 route add 10.79.0.2 dev mirror congctl cubic
 """
 
+# If it falls behind, its queue delays calls beyond their deadline, and their retries keep the queue full.
+os.nice(-10)
 delay = float(sys.argv[1]) / 1000
 device = os.open("/dev/net/tun", os.O_RDWR)
 fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH22x", b"mirror", IFF_TUN | IFF_NO_PI))

@@ -1,6 +1,7 @@
 /** node real-members.ts SEED_PORT FIRST_PORT COUNT: members of Gossip behind mirror.py. cluster.ts describes the commands. */
 import { createInterface } from 'node:readline';
 import { createNodeService } from '../../src/apps/server-library/service.ts';
+import type { Status } from './cluster.ts';
 import { createTally } from './tally.ts';
 
 const [seedPort, firstPort, count] = process.argv.slice(2).map(Number);
@@ -23,12 +24,13 @@ const nodes = await Promise.all(
 );
 for (const node of nodes) void tally.follow(node);
 
-// Writes would wait for this, which is no part of their time.
-await Promise.all(nodes.map((node) => node.ready()));
+// Writes would wait for this, which is no part of their time. So until then, the group does not count as joined.
+let unready: Partial<Status> = { known: 0 };
+void Promise.all(nodes.map((node) => node.ready())).then(() => (unready = {}));
 
 for await (const line of createInterface(process.stdin)) {
   const [command, key, value, member] = line.split(' ');
-  if (command === 'status') console.log(JSON.stringify(tally.describe(key)));
+  if (command === 'status') console.log(JSON.stringify({ ...tally.describe(key), ...unready }));
   else void nodes[Number(member)].put(key, value);
 }
 process.exit();
