@@ -128,7 +128,8 @@ try {
   console.log('Results were not written.');
 } catch (error) {
   console.error(`bench: ${(error as Error).message}`);
-  process.exitCode = 1;
+  // The child processes of a measurement would keep this one alive.
+  process.exit(1);
 }
 
 /** Creates a folder that is removed when the process ends. */
