@@ -18,8 +18,10 @@ const OBSERVED = 3;
 const STAGGER_MS = 150;
 /** A port may still accept a connection while its process ends. */
 const CLOSED_PROBES = 3;
-/** Once in this many turns, it calls the neighbor that it has not called for longest. */
-const UPKEEP_TURNS = 4;
+/** It calls each neighbor about once in this many turns. With the default period, that keeps the connection open. */
+const UPKEEP_TURNS = 200;
+/** The turns between two such calls, whatever the number of neighbors. */
+const UPKEEP_GAP = { min: 3, max: 8 };
 /** A member that its predecessor has not called for this many turns calls it, because only that way may be open. */
 const UNCALLED_TURNS = 3;
 
@@ -43,6 +45,7 @@ export function createLinks(
   let isStale = true;
   let turn = 0;
   let calledTurn = 0;
+  let upkeepTurn = 0;
 
   function relink(): void {
     if (!isStale) return;
@@ -70,7 +73,11 @@ export function createLinks(
     timers.add(timer);
   }
 
-  function findOldest(): Peer[] {
+  /** Returns the neighbor that it has not called for longest, if such a call is due. */
+  function pickForUpkeep(): Peer[] {
+    const gap = Math.min(Math.floor(UPKEEP_TURNS / neighbors.peers.size), UPKEEP_GAP.max);
+    if (turn - upkeepTurn < Math.max(gap, UPKEEP_GAP.min)) return [];
+    upkeepTurn = turn;
     const calledAt = ({ name }: Peer) =>
       neighbors.failures.get(name)?.at ?? neighbors.answeredAt(name) ?? 0;
     const free = [...neighbors.peers.values()].filter((peer) => !calls.isOpen(peer));
@@ -104,7 +111,7 @@ export function createLinks(
       const call = (peer: Peer) => calls.toNeighbor(peer);
       const probed = ring.successors(1).map(call);
       const reminded = turn - calledTurn >= UNCALLED_TURNS ? ring.predecessors(1).map(call) : [];
-      const kept = turn % UPKEEP_TURNS === 0 ? findOldest().map(call) : [];
+      const kept = pickForUpkeep().map(call);
       return Promise.all([observed, ...probed, ...reminded, ...kept]);
     },
     onRequest({ sender }) {
