@@ -18,8 +18,8 @@
  * the member can refute with a later write. Some members keep calling the failed ones, which heals partitions. A graph
  * has no records: its neighbors are those of the settings, and callers that answer a call.
  *
- * **Broadcast** (membership/relay.ts, flood.ts). A new write goes out at once, at a limited rate (pace.ts). Among
- * members, it enters each zone once, and goes down a tree. In a graph, each node passes it on to its other neighbors.
+ * **Broadcast** (membership/relay.ts, graph-broadcast.ts). A new write goes out at once, at a limited rate (pace.ts).
+ * Among members, it enters each zone once, and goes down a tree. In a graph, each node passes it on to its neighbors.
  *
  * **Anti-entropy** (repair.ts). If the hashes differ in the call of a turn, the two stores are repaired by push and
  * pull, in pages. Heads, the highest sequence number without a gap for each origin, leave out what the receiver has.

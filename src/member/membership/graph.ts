@@ -12,7 +12,7 @@ import type { Parts } from '../parts.ts';
 import { createPeer, type Peer } from '../peer.ts';
 import type { MemberSettings, PartnerChoice } from '../settings.ts';
 import type { NoteInit, Opened } from '../wire/seal.ts';
-import { createFlood } from './flood.ts';
+import { createGraphBroadcast } from './graph-broadcast.ts';
 import { FAIL_TURNS, type Membership, PATIENT_TURNS, RECONNECT_TURNS } from './membership.ts';
 import { toProfile } from './profile.ts';
 
@@ -28,7 +28,7 @@ export function createGraph(
 ): Membership {
   const { wire, calls, list } = parts;
   const { peers, failures, add, remove } = parts.neighbors;
-  const flood = createFlood(parts);
+  const broadcast = createGraphBroadcast(parts);
   const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
   /** Those to call back in the next turn. */
   const callers = new Map<string, NamedAddress>();
@@ -139,7 +139,7 @@ export function createGraph(
     respond(request): NoteInit {
       const { sender, note } = request;
       checkProfile(request);
-      flood.onRequest(request);
+      broadcast.onRequest(request);
       if (note.leaving) noteLeave(request);
       const callsBack = !note.leaving && !peers.has(sender.name) && noteCaller(request);
       return { callsBack };

@@ -6,18 +6,18 @@ import { FIRST_PAGE_BYTES } from '../repair.ts';
 import { isEntry } from '../store/entries.ts';
 import type { Opened } from '../wire/seal.ts';
 
-export interface Flood {
+export interface GraphBroadcast {
   onRequest(request: Opened): void;
 }
 
-export function createFlood({
+export function createGraphBroadcast({
   store,
   repair,
   neighbors: { peers },
   calls,
   broadcasts,
   stopping,
-}: Parts): Flood {
+}: Parts): GraphBroadcast {
   /** The position up to which each neighbor needs no broadcast. It is only a guess. */
   const covered = new WeakMap<Peer, number>();
   /** Saved writes are not new. */
