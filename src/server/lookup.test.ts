@@ -41,7 +41,7 @@ test('a name that no longer exists loses its address', () => {
 });
 
 test('only the latest names are remembered', () => {
-  const names = Array.from({ length: 2000 }, (_, index) => `name-${index}`);
+  const names = Array.from({ length: 5000 }, (_, index) => `name-${index}`);
   const answers = Object.fromEntries(names.map((name): [string, Answer] => [name, ['127.0.0.1']]));
   return withNames(answers, async () => {
     for (const name of names) await lookUpAll(name);

@@ -32,7 +32,7 @@ const SHORT_TIMEOUT_MS = 20;
 const log = () => {};
 
 /** Only a node with a period implements these methods. */
-const ENTRIES = /EntryService/;
+const ENTRIES = /EntryService|MemberService/;
 const WITH_PERIOD = 'node with a period';
 
 async function serveNode(period) {

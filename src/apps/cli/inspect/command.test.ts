@@ -14,7 +14,7 @@ import { FLOODED, liveDriverOf, until } from '../../../hosts/server/live.fixture
 import { serveNode } from '../../../node/index.ts';
 import { timedTest, within } from '../../../server/within.fixture.ts';
 import { createMemoryTransport } from '../../../transport/memory.ts';
-import { gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
+import { gossip, gossipWith, inFolder, KARATE, startGossip } from '../command.fixture.ts';
 import { liveLine, liveText } from '../terminal/live-status.ts';
 import { roundText } from './command.ts';
 
@@ -223,16 +223,17 @@ for (const [title, host, token, isNamed] of [
     const shared = { period: '1h', transport: createMemoryTransport(), port: 0, token, log() {} };
     const a = await serveNode({ name: 'a', neighbors: ['b'], ...shared }, host);
     const b = await serveNode({ name: 'b', neighbors: ['a'], ...shared }, '127.0.0.1');
-    const before = process.env.GOSSIP_TOKEN ?? '';
-    process.env.GOSSIP_TOKEN = token ?? '';
     try {
       await a.controller.takeTurn();
       await b.stop();
-      const { stdout, code } = await gossip('inspect', `127.0.0.1:${a.port}`);
+      const { stdout, code } = await gossipWith(
+        { GOSSIP_TOKEN: token ?? '' },
+        'inspect',
+        `127.0.0.1:${a.port}`,
+      );
       assert.match(stdout, /^members, counting itself: 1 alive, 1 left$/m);
       assert.equal([code, /^b +left /m.test(stdout)], [0, isNamed]);
     } finally {
-      process.env.GOSSIP_TOKEN = before;
       await Promise.all([a.stop(), b.stop()]);
     }
   });

@@ -26,13 +26,14 @@ export async function scrapes(): Promise<Record<string, string>> {
   });
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
-  const node = { value: () => 0, participations: () => 0, neighbors: () => [] };
+  const node = { value: () => 0, participations: () => 0 };
   const member = {
     entries: { counts: { values: 0, tombstones: 0, bytes: 0 } },
+    members: { list: () => [] },
     failures: new Map(),
     countBroadcasts: () => 0,
   };
-  const metrics = memberMetrics(member, node, { taken: 1, missed: 0 });
+  const metrics = memberMetrics(member, { taken: 1, missed: 0 });
   const published = nodeMetrics({ node, metrics, counters: { initiated: 1 } });
   return {
     operator: await operator.text(),
