@@ -1,10 +1,11 @@
 /** Measures how soon members know of failures, writes and joins, beside hashicorp/memberlist. */
-import { join, type System } from './cluster.ts';
+import type { System } from './cluster.ts';
 import { checkLeads, checkLimit, formatFigure, printFigures, readFigure } from './figures.ts';
 import { type Life, measureLife } from './life.ts';
 import { PROCESSES, timeSignals } from './processes.ts';
 import { createRealCluster } from './real-cluster.ts';
 import type { Rows } from './rows.ts';
+import { JOINER_PERIOD, JOINERS, measureSeed } from './seed.ts';
 import { createVirtualCluster, ZONES } from './virtual-cluster.ts';
 
 /** One way, in milliseconds. */
@@ -15,9 +16,6 @@ const MAX_IDLE_RATIO = 1.4;
 const MAX_IDLE_GROWTH = 1.1;
 const MAX_LARGE_WRITE_MS = 100;
 const MAX_KILL_MS = 1000;
-const JOINERS = 256;
-/** A seed's work for joiners goes on after all know each other. */
-const AFTER_JOIN_MS = 5000;
 
 const inVirtualTime = (system: System, size: number, trials: number): Promise<Life> =>
   measureLife(createVirtualCluster(system, DELAY), size, trials);
@@ -68,21 +66,10 @@ export const MEMBER_ROWS: Rows = {
       console.log(`all know of ${signal} after ${formatFigure(list)} ms`);
     checkLimit('worst ms until all know of a kill -9', Math.max(...times.SIGKILL), MAX_KILL_MS);
   },
-  async seed({ gossip, memberlist }) {
+  async seed({ gossip }) {
     console.log(
-      `\n${JOINERS} members in one process join a seed at once, real sockets, ${DELAY} ms`,
+      `\n${JOINERS} members with a period of ${JOINER_PERIOD} join a seed at once, on loopback`,
     );
-    for (const system of [gossip, memberlist]) {
-      const cluster = await createRealCluster(system, DELAY);
-      await join(cluster, [1]);
-      const before = cluster.readSeedCpu();
-      const joined = await join(cluster, [JOINERS]);
-      await cluster.pass(AFTER_JOIN_MS);
-      const cpuMs = cluster.readSeedCpu() - before;
-      cluster.close();
-      console.log(
-        `${system.name}: ${cpuMs} ms of the seed's CPU; all have joined after ${joined} ms`,
-      );
-    }
+    console.log(`the seed takes ${await measureSeed(gossip)} ms of CPU until all know each other`);
   },
 };

@@ -18,8 +18,6 @@ export interface RealCluster extends Cluster<Costs> {
   readonly delay: number;
   /** Leaves the other groups undisturbed. */
   describeLatest(prefix: string): Promise<Status>;
-  /** Returns the milliseconds of CPU of the first group's process. */
-  readSeedCpu(): number;
 }
 
 /** Creates a cluster without members, whose packets take `delay` milliseconds, one way. */
@@ -70,7 +68,6 @@ export async function createRealCluster(
       const cpuMs = live.reduce((sum, { child }) => sum + readCpuTime(child.pid!), 0);
       return { ...(await mirror.ask<Costs>('')), cpuMs };
     },
-    readSeedCpu: () => readCpuTime(live[0].child.pid!),
     async weigh() {
       const sockets = readFileSync(`/proc/${mirror.child.pid}/net/tcp`, 'utf8').match(ESTABLISHED);
       return {

@@ -1,10 +1,15 @@
-/** node real-members.ts SEED_PORT FIRST_PORT COUNT: members of Gossip behind mirror.py. cluster.ts describes the commands. */
+/**
+ * node real-members.ts SEED_PORT FIRST_PORT COUNT [HOST PERIOD]: members of Gossip, behind mirror.py unless they have a
+ * host. cluster.ts describes the commands.
+ */
 import { createInterface } from 'node:readline';
 import { createNodeService } from '../../src/apps/server-library/service.ts';
 import type { Status } from './cluster.ts';
 import { createTally } from './tally.ts';
 
-const [seedPort, firstPort, count] = process.argv.slice(2).map(Number);
+const [seedPort, firstPort, count] = process.argv.slice(2, 5).map(Number);
+const [host, period] = process.argv.slice(5);
+const advertised = host ?? '10.79.0.2';
 const tally = createTally(count, Date.now);
 
 const ports = Array.from({ length: count }, (_, index) => firstPort + index);
@@ -12,9 +17,10 @@ const nodes = await Promise.all(
   ports.map((port) =>
     createNodeService({
       name: `n${port}`,
-      join: [`10.79.0.2:${seedPort}`],
-      advertise: `10.79.0.2:${port}`,
-      peerHost: '10.79.0.1',
+      join: [`${advertised}:${seedPort}`],
+      advertise: `${advertised}:${port}`,
+      peerHost: host ?? '10.79.0.1',
+      period,
       peerPort: port,
       peerToken: '0123456789abcdef0123456789abcdef',
       onEntry: tally.onEntry,
