@@ -28,11 +28,17 @@ const ROWS = {
     command: NODE,
     methods: ['Gossip/History', 'Gossip/Reset', 'v1.NodeService/InspectNode'],
   },
-  'call its `OfferValue`, read and write its [entries](../guides/entries.md), and stop it if it has a period':
+  'call its `OfferValue`, use its [entries](../guides/entries.md) and [members](../guides/members.md), and stop it if it has a period':
     {
       command: NODE,
       variables: { GOSSIP_PERIOD: '1h', PEER_TOKEN: `peers-${TOKEN}` },
-      methods: ['v1.NewsService/OfferValue', 'v1.EntryService/List', 'v1.EntryService/Put'],
+      methods: [
+        'v1.NewsService/OfferValue',
+        'v1.EntryService/List',
+        'v1.EntryService/Put',
+        'v1.MemberService/List',
+        'v1.MemberService/SetTags',
+      ],
     },
   'read in the web UI': {
     command: ['serve'],
