@@ -35,7 +35,7 @@ suite_bench-entries() {
   measure 'Put with STATE_FILE' npm run --silent bench -- --state-file
 }
 
-suite bench-members long 45 'go namespaces root' '50 to 2,000 members beside memberlist: failures, writes, zones, joins and idle costs'
+suite bench-members long 60 'go namespaces root' '50 to 2,000 members beside memberlist: failures, writes, zones, joins and idle costs'
 suite_bench-members() {
   measure 'failures, writes and joins, beside memberlist' npm run --silent bench -- --members
 }
