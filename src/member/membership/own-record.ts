@@ -1,9 +1,10 @@
 /** Announces this node, and refutes what others have written about it. */
+import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Parts } from '../parts.ts';
 import type { MemberSettings } from '../settings.ts';
 import { MEMBER_PREFIX } from '../store/store.ts';
 import { MAX_MEMBERS } from './membership.ts';
-import { findWrite, formatRecord, isVerdict } from './record.ts';
+import { findWrite, formatRecord, isVerdict, parseRecord } from './record.ts';
 import type { Relay } from './relay.ts';
 import type { Ring, RingMember } from './ring.ts';
 
@@ -57,13 +58,13 @@ export function createOwnRecord(
   }
 
   /** An earlier start of this node may have had another address, but it cannot write again. */
-  function noteRival(value: string, writer: number): void {
-    if (status !== 'member' || value.split(' ')[0] === wire.contact()) return;
-    if (rival === writer)
+  function noteRival(write: Write): void {
+    if (status !== 'member' || parseRecord(write)?.contact === wire.contact()) return;
+    if (rival === write.origin)
       log(`another member has the same name: give each its own ${nameOption('name')}`, {
-        other: value,
+        other: write.value,
       });
-    rival = writer;
+    rival = write.origin;
   }
 
   function expire(): void {
@@ -73,7 +74,7 @@ export function createOwnRecord(
   store.subscribe(({ write }) => {
     if (write.key !== key || write.origin === wire.origin) return;
     expire();
-    if (write.value !== undefined && !isVerdict(write)) noteRival(write.value, write.origin);
+    if (write.value !== undefined && !isVerdict(write)) noteRival(write);
   });
   let { tags } = list.self();
   list.watch((change) => {

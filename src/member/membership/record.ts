@@ -9,6 +9,8 @@ import { type Profile, toProfile } from './profile.ts';
 const MARK = '?';
 
 export interface MemberRecord extends NamedAddress, Profile {
+  /** The name and the address, as the member wrote them. */
+  readonly contact: string;
   /** Present in a verdict: a time of `Date.now()` on the observer's machine. */
   readonly failedAtMs?: number;
 }
@@ -42,11 +44,17 @@ export function parseRecord(write: Write): MemberRecord | null {
   const place = parseNamedAddress(contact);
   if (place === null || place.name !== findSubject(write)) return null;
   const details = toRecord(json && tryParseJson(json));
-  const record = { ...place, ...toProfile(details) };
+  const record = { ...place, ...toProfile(details), contact };
   if (mark === '') return record;
   const { failedAtMs } = details;
   return {
     ...record,
     failedAtMs: typeof failedAtMs === 'number' ? failedAtMs : write.stamp / 1000,
   };
+}
+
+/** Returns the text that says that the member of a valid record has just failed. */
+export function toVerdict(write: Write): string {
+  const record = parseRecord(write)!;
+  return formatRecord(record.contact, record, Date.now());
 }

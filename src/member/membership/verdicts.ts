@@ -2,12 +2,10 @@
  * When a verdict counts. One that comes down the tree applies at once. One that a repair brings may be the old view of
  * nodes that were cut off, so the member first has time to refute it.
  */
-import { locate } from '../../transport/names.ts';
 import type { Parts } from '../parts.ts';
-import { MEMBER_PREFIX } from '../store/store.ts';
 import type { Opened } from '../wire/seal.ts';
 import { PATIENT_TURNS } from './membership.ts';
-import { findSubject, findWrite, formatRecord, isVerdict, parseRecord } from './record.ts';
+import { findSubject, findWrite, isVerdict, toVerdict } from './record.ts';
 import { DEPTH, type Ring, type RingMember } from './ring.ts';
 import type { Roster } from './roster.ts';
 
@@ -36,10 +34,8 @@ export function createVerdicts({ store, wire }: Parts, ring: Ring, roster: Roste
   });
   return {
     convict(member) {
-      const { name, address } = member;
-      const contact = address === null ? name : `${name}=${locate(member)}`;
-      const record = parseRecord(findWrite(store, name))!;
-      store.amend(MEMBER_PREFIX + name, formatRecord(contact, record, Date.now()));
+      const write = findWrite(store, member.name);
+      store.amend(write.key, toVerdict(write));
       roster.fail(member);
     },
     onRequest({ sender, note }) {
