@@ -14,7 +14,7 @@ import type { MemberSettings, PartnerChoice } from '../settings.ts';
 import type { NoteInit, Opened } from '../wire/seal.ts';
 import { createGraphBroadcast } from './graph-broadcast.ts';
 import { FAIL_TURNS, type Membership, PATIENT_TURNS, RECONNECT_TURNS } from './membership.ts';
-import { toProfile } from './profile.ts';
+import { isSameProfile, toProfile } from './profile.ts';
 
 /** A node admits no further caller beyond this many neighbors. */
 const MAX_NEIGHBORS = 256;
@@ -109,8 +109,7 @@ export function createGraph(
     const peer = peers.get(sender.name);
     const listed = list.find(sender.name);
     if (peer === undefined || listed === undefined || note.leaving) return;
-    if (JSON.stringify(toProfile(note)) !== JSON.stringify(toProfile(listed)))
-      void calls.probe(peer);
+    if (!isSameProfile(note, listed)) void calls.probe(peer);
   }
 
   wire.addFields(() => ({ zone: list.self().zone, tags: list.self().tags }));
@@ -120,7 +119,9 @@ export function createGraph(
     if (ownName !== undefined) for (const forget of [remove, list.remove]) forget(ownName);
     if (reply.note.leaving) return noteLeave(reply);
     const { peer, note } = reply;
-    if (peers.has(peer.name)) list.show({ ...peer, ...toProfile(note) }, 'alive');
+    const listed = list.find(peer.name);
+    const isCurrent = listed?.status === 'alive' && isSameProfile(note, listed);
+    if (peers.has(peer.name) && !isCurrent) list.show({ ...peer, ...toProfile(note) }, 'alive');
     // If one neighbor did not know this node, or knew that it had left, so do the others.
     if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
   });

@@ -41,3 +41,12 @@ export function toProfile({ zone, tags }: { zone?: unknown; tags?: unknown }): P
     tags: pairs.length === 0 ? NO_TAGS : Object.freeze(Object.fromEntries(pairs)),
   };
 }
+
+export function isSameProfile(a: Profile, b: Profile): boolean {
+  const keys = Object.keys(a.tags);
+  return (
+    a.zone === b.zone &&
+    keys.length === Object.keys(b.tags).length &&
+    keys.every((key) => a.tags[key] === b.tags[key])
+  );
+}
