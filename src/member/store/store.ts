@@ -60,6 +60,15 @@ interface Place {
   readonly position: number;
 }
 
+/** What a store knows of the writes of one origin. */
+interface Origin {
+  head: number;
+  /** The number of its winning writes. */
+  count: number;
+  /** Where its latest write entered the log. */
+  position: number;
+}
+
 const utf8 = new TextEncoder();
 
 /** Returns the length of a text in UTF-8. */
@@ -77,7 +86,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
   const slots = new Map<string, Slot>();
   const places = new Map<string, Place>();
   /** Only origins that have a winning write are kept, so restarts do not add up. */
-  const origins = new Map<number, { head: number; count: number }>();
+  const origins = new Map<number, Origin>();
   const listeners: Parameters<Store['subscribe']>[0][] = [];
   let log: Place[] = [];
   let position = 0;
@@ -91,8 +100,9 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     const upper = (write.origin / 2 ** 32) | 0;
     high ^= word(upper, write.origin | 0, write.seq, 0);
     low ^= word(write.origin | 0, upper, write.seq, 1);
-    const known = origins.get(write.origin) ?? { head: 0, count: 0 };
+    const known = origins.get(write.origin) ?? { head: 0, count: 0, position };
     known.count += step;
+    if (step === 1) known.position = position;
     if (known.count === 0) origins.delete(write.origin);
     else origins.set(write.origin, known);
   }
@@ -133,10 +143,8 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
   }
 
   function heads(after = 0): Head[] {
-    const changed = () =>
-      new Set(read(after, Infinity, () => true).writes.map(({ origin }) => origin));
-    return [...(after === 0 ? origins.keys() : changed())]
-      .map((origin) => [origin, origins.get(origin)!] as const)
+    return [...origins]
+      .filter(([, known]) => known.position > after)
       .sort(([, a], [, b]) => b.count - a.count)
       .slice(0, MAX_HEADS)
       .map(([origin, { head }]) => ({ $typeName: 'gossip.v1.Head', origin, seq: head }));
