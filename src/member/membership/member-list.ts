@@ -12,6 +12,8 @@ const RETENTION_MS = 24 * 3_600_000;
 /** A suspect still counts as a member: this node waits for its answer, but has not given up. */
 export type MemberStatus = 'alive' | 'suspect' | 'failed' | 'left';
 
+type StatusCounts = Record<MemberStatus, number>;
+
 /** What a node knows of a member. */
 export interface MemberInfo {
   readonly name: string;
@@ -34,6 +36,7 @@ export interface MemberChange extends MemberInfo {
 export interface Members {
   /** Returns the members in the order of their names. */
   list(): MemberInfo[];
+  count(): StatusCounts;
   /** Calls a listener for each change, until the returned function is called. It must neither write nor throw. */
   watch(listener: (change: MemberChange) => void): () => void;
   /** Replaces all tags of this node. */
@@ -62,10 +65,8 @@ export function isPresent(member?: MemberInfo): boolean {
   return member?.status === 'alive' || member?.status === 'suspect';
 }
 
-export function countStatuses({ list }: Members): Record<MemberStatus, number> {
-  const counts = { alive: 0, suspect: 0, failed: 0, left: 0 };
-  for (const { status } of list()) counts[status]++;
-  return counts;
+export function countPresent({ alive, suspect }: StatusCounts): number {
+  return alive + suspect;
 }
 
 export function createMemberList(settings: MemberSettings): MemberList {
@@ -112,6 +113,11 @@ export function createMemberList(settings: MemberSettings): MemberList {
     self: () => members.get(ownName)!,
     find: (name) => members.get(name),
     list: () => [...members.keys()].sort().map((name) => members.get(name)!),
+    count() {
+      const counts = { alive: 0, suspect: 0, failed: 0, left: 0 };
+      for (const { status } of members.values()) counts[status]++;
+      return counts;
+    },
     expire() {
       for (const name of former) if (isExpired(members.get(name)!)) remove(name);
     },

@@ -1,7 +1,7 @@
 /** A node with a period: a member whose partners the node's strategy picks, and whose payload is the node's integer. */
 
 import { createMember, type PartnerChoice, type ResolveSeed } from '../../member/index.ts';
-import { countStatuses, isPresent } from '../../member/membership/member-list.ts';
+import { countPresent } from '../../member/membership/member-list.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import { adviseOnToken } from '../../transport/transport.ts';
 import { describeSilence, type TurnParts, type Turns } from '../controller/turns.ts';
@@ -67,8 +67,8 @@ export function createClock(
       tombstones: member.entries.counts.tombstones,
       entryBytes: member.entries.counts.bytes,
       writes: member.countWrites() % COUNT_MODULUS,
-      members: settings.join && member.members.list().filter(isPresent).length,
-      memberStatuses: countStatuses(member.members),
+      members: settings.join && countPresent(member.members.count()),
+      memberStatuses: member.members.count(),
     }),
     answer(message) {
       const reply = member.answer(message);

@@ -1,5 +1,5 @@
 import type { Member } from '../../member/index.ts';
-import { countStatuses, isPresent } from '../../member/membership/member-list.ts';
+import { countPresent } from '../../member/membership/member-list.ts';
 import type { Metric } from '../../server/telemetry/metrics.ts';
 
 /** @param turns the periodic ones */
@@ -29,15 +29,14 @@ export function memberMetrics(
       name: 'gossip_members',
       type: 'gauge',
       help: 'Number of members that a node with a period takes for alive or suspect, with itself.',
-      read: () => members.list().filter(isPresent).length,
+      read: () => countPresent(members.count()),
     },
     {
       name: 'gossip_members_by_status',
       type: 'gauge',
       help: 'Number of members that a node with a period lists, by status: alive, suspect, failed or left.',
       labels: ['status'],
-      read: () =>
-        Object.entries(countStatuses(members)).map(([status, count]) => [{ status }, count]),
+      read: () => Object.entries(members.count()).map(([status, count]) => [{ status }, count]),
     },
     {
       name: 'gossip_entries',

@@ -142,6 +142,6 @@ function refuseCluster({ name, nameOption }: NodeSettings): Pick<Turns, 'entries
       watch: entries,
       counts,
     },
-    members: { list: members, watch: members, setTags: members },
+    members: { list: members, count: members, watch: members, setTags: members },
   };
 }
