@@ -51,11 +51,9 @@ export interface CallParts {
   readonly stopping: AbortSignal;
 }
 
-/** @param contact returns `Note.contact` */
 export function createCalls(
   { store, wire, repair, neighbors, stopping }: CallParts,
   payload?: Payload,
-  contact?: () => string | undefined,
 ): Calls {
   const counters = createCounters();
   const open = new Set<Peer>();
@@ -77,7 +75,7 @@ export function createCalls(
     const position = store.position();
     const hash = store.hash();
     const pulled = compares ? repair.pulled(peer) : 0;
-    const reply = await send(peer, { ...fields, compares, pulled, contact: contact?.() }, signal);
+    const reply = await send(peer, { ...fields, compares, pulled }, signal);
     if (reply.kind !== 'reply') return reply;
     const { note } = reply.message;
     if (note.hash === hash) repair.skip(peer, { pulled: note.position, pushed: position });

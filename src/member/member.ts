@@ -77,8 +77,7 @@ export function createMember(
   const repair = createRepair(store, wire, stopping);
   const neighbors = createNeighbors(choice, settings);
   const lower = { store, identity, wire, repair, neighbors, stopping };
-  // Those that join read each other's addresses from the store.
-  const calls = createCalls(lower, payload, joins ? undefined : wire.contact);
+  const calls = createCalls(lower, payload);
   const list = createMemberList(settings);
   const parts = { ...lower, calls, list, broadcasts: { count: 0 } };
   const membership = joins

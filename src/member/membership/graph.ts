@@ -112,7 +112,10 @@ export function createGraph(
     if (!isSameProfile(note, listed)) void calls.probe(peer);
   }
 
-  wire.addFields(() => ({ zone: list.self().zone, tags: list.self().tags }));
+  wire.addFields((kind) => {
+    const { zone, tags } = list.self();
+    return { zone, tags, contact: kind === 'request' ? wire.contact() : undefined };
+  });
   wire.onReply((reply) => {
     // It may have called, and become a second neighbor, before this node learned its name.
     const { ownName } = reply.sender;

@@ -143,8 +143,8 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     publish(write, sponsor) {
       const substitute = sponsor && { id: '', depth: DEPTH.cluster, delegates: [sponsor] };
       const root = findSubject(write) && !stopping.aborted && (ring.findRoot() ?? substitute);
-      if (root) enqueue(root, [write]);
-      else pass([write], DEPTH.cluster);
+      if (!root) return pass([write], DEPTH.cluster);
+      enqueue(root, [write]);
       schedule();
     },
     finish(signal) {

@@ -112,7 +112,6 @@ export function createRing(self: RingMember): Ring {
   }
 
   function divide(depth: number): Branch[] {
-    if (depth === DEPTH.none || depth >= DEPTH.member) return [];
     if (depth === DEPTH.cluster) return [...listOtherZones(), ...divide(DEPTH.zone)];
     const { zone, place } = self;
     const width = PLACES / FAN_OUT ** (depth - DEPTH.zone);

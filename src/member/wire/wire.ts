@@ -25,11 +25,13 @@ export interface Reply extends Opened {
   readonly hasCaughtUp: boolean;
 }
 
+type Describe = (kind: 'request' | 'reply') => NoteInit;
+
 export interface Wire {
   readonly origin: number;
   readonly connections?: Connections;
   /** Sets what each note says beside the fields of its call. */
-  addFields(describe: () => NoteInit): void;
+  addFields(describe: Describe): void;
   /** Returns this member as others would list it, once that is known. */
   contact(): string | undefined;
   /** Never rejects. */
@@ -60,10 +62,10 @@ export function createWire(
   const replyListeners: ((reply: Reply) => void)[] = [];
   const listed = new Set(neighbors.map(({ name }) => name));
   const logThrottled = throttleLog(settings.log);
-  let describeMore: (() => NoteInit) | undefined;
+  let describeMore: Describe | undefined;
 
-  function describeSender(receiver: string): NoteInit {
-    const fields = { ...identity.describe(), ...describeMore?.() };
+  function describeSender(kind: 'request' | 'reply', receiver: string): NoteInit {
+    const fields = { ...identity.describe(), ...describeMore?.(kind) };
     if (!stopping.aborted) return fields;
     return { ...fields, leaving: true, callsBack: listed.has(receiver) };
   }
@@ -81,7 +83,7 @@ export function createWire(
     if (conflict !== null) return refuse(conflict);
     const to = peer.isSeed || aliases.has(peer.name) ? '' : peer.name;
     const toSeed = peer.isSeed || listed.has(peer.name);
-    const own = describeSender(peer.name);
+    const own = describeSender('request', peer.name);
     const request = seal.seal({ ...fields, ...own, to, toSeed, hash: store.hash() });
     const sent = await deliver(transport, peer.name, request, signal, peer.address ?? undefined);
     if (sent.kind !== 'reply') return sent;
@@ -123,7 +125,7 @@ export function createWire(
       const request = aliases.apply(opened);
       const { sender, protocol, note } = request;
       const reply = (fields: NoteInit) =>
-        seal.seal({ ...fields, ...describeSender(sender.name) }, message as SealedMessage);
+        seal.seal({ ...fields, ...describeSender('reply', sender.name) }, message as SealedMessage);
       if (protocol !== NOTE_PROTOCOL) {
         logThrottled(`refused a message: ${describeMismatch(protocol)}`, { partner: sender.name });
         return reply({});
