@@ -9,7 +9,7 @@
 import { locate } from '../transport/names.ts';
 import type { SavedCluster, SavedMember } from './saved/format.ts';
 import { type MemberSettings, namePlace } from './settings.ts';
-import { MEMBER_PREFIX, type Store } from './store/store.ts';
+import { isEntryKey, type Store } from './store/store.ts';
 import type { NoteInit, Opened } from './wire/seal.ts';
 
 /** Of more, a cluster keeps the smallest. A node that has only the others returns through a seed. */
@@ -53,7 +53,7 @@ export function applySeeds(saved: SavedMember, { seeds }: MemberSettings): Resto
   const isAtHome = seeds.length === 0 || seeds.map(locate).some(isSaved);
   // Without an identity, it could not tell its members from others at their addresses.
   if (isAtHome && cluster.identities.length > 0) return saved;
-  const writes = entries.writes.filter(([key]) => !key.startsWith(MEMBER_PREFIX));
+  const writes = entries.writes.filter(([key]) => isEntryKey(key));
   if (writes.length === 0) return {};
   // The heads would claim that it still has the members.
   return { entries: { writes, heads: [] }, cluster, hasMoved: true };

@@ -2,3 +2,10 @@
 export function formatCount(count: number, noun: string, plural = `${noun}s`): string {
   return `${Math.round(count).toLocaleString('en')} ${count === 1 ? noun : plural}`;
 }
+
+const utf8 = new TextEncoder();
+
+/** Returns the length of a text in UTF-8. */
+export function countBytes(text = ''): number {
+  return utf8.encode(text).length;
+}

@@ -1,5 +1,5 @@
 export { toBoolean } from './boolean.ts';
-export { formatCount } from './count.ts';
+export { countBytes, formatCount } from './count.ts';
 export { decodeText } from './decode.ts';
 export { nearest } from './nearest.ts';
 export {

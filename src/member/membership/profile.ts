@@ -1,7 +1,7 @@
 /** What a member says about itself beside its address: its zone and its tags. */
 import { isName } from '../../base/schema/index.ts';
 import { isRecord } from '../../base/schema/record.ts';
-import { formatCount, quoted } from '../../base/text/index.ts';
+import { countBytes, formatCount, quoted } from '../../base/text/index.ts';
 
 /** Of all tags of a member, in UTF-8 and as `key=value,key=value`. Each member holds those of all others. */
 const MAX_TAG_BYTES = 512;
@@ -27,7 +27,7 @@ export function checkTags(tags: unknown): string | null {
     if (typeof value !== 'string' || !value.isWellFormed() || /\p{Cc}/u.test(value))
       return `has an invalid value for ${quoted(key)}: give a text without control characters`;
   }
-  const bytes = new TextEncoder().encode(pairs.map((pair) => pair.join('=')).join()).length;
+  const bytes = countBytes(pairs.map((pair) => pair.join('=')).join());
   if (bytes <= MAX_TAG_BYTES) return null;
   return `has ${formatCount(bytes, 'byte')} as key=value,key=value: shorten it to ${MAX_TAG_BYTES}, and keep the rest in entries`;
 }

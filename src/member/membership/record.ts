@@ -2,7 +2,7 @@
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { toRecord, tryParseJson } from '../../base/schema/record.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
-import { MEMBER_PREFIX, type Store } from '../store/store.ts';
+import { isEntryKey, MEMBER_PREFIX, type Store } from '../store/store.ts';
 import { type Profile, toProfile } from './profile.ts';
 
 /** Begins a verdict. */
@@ -17,7 +17,7 @@ export interface MemberRecord extends NamedAddress, Profile {
 
 /** Returns the member that a write is about, or undefined if it is an entry. */
 export function findSubject({ key }: Write): string | undefined {
-  return key.startsWith(MEMBER_PREFIX) ? key.slice(MEMBER_PREFIX.length) : undefined;
+  return isEntryKey(key) ? undefined : key.slice(MEMBER_PREFIX.length);
 }
 
 /** The store must have a write about the member. */

@@ -1,10 +1,10 @@
 /** The part of the store that users read and write, with its limits. */
 
 import { runCallback } from '../../base/log.ts';
-import { formatCount } from '../../base/text/index.ts';
+import { countBytes, formatCount } from '../../base/text/index.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import type { MemberSettings } from '../settings.ts';
-import { countBytes, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
+import { isEntryKey, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
 
 const MAX_KEY_BYTES = 1024;
 const MAX_VALUE_BYTES = 64 * 1024;
@@ -25,9 +25,8 @@ export interface Entries {
   readonly counts: Readonly<Record<'values' | 'tombstones' | 'bytes', number>>;
 }
 
-/** Whether a write is a user's, and not about a member. */
 export function isEntry({ write }: Slot): boolean {
-  return !write.key.startsWith(MEMBER_PREFIX);
+  return isEntryKey(write.key);
 }
 
 export function createEntries(

@@ -1,6 +1,7 @@
 /** A last-writer-wins map, with a log of its writes in the order of their arrival. note.proto defines the terms. */
 import type { Head, Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { word } from '../../base/random/index.ts';
+import { countBytes } from '../../base/text/index.ts';
 import { type SavedEntries, toSavedWrites } from '../saved/format.ts';
 import type { Sender } from '../wire/seal.ts';
 
@@ -69,11 +70,9 @@ interface Origin {
   position: number;
 }
 
-const utf8 = new TextEncoder();
-
-/** Returns the length of a text in UTF-8. */
-export function countBytes(text = ''): number {
-  return utf8.encode(text).length;
+/** Whether a key is a user's, and not about a member. */
+export function isEntryKey(key: string): boolean {
+  return !key.startsWith(MEMBER_PREFIX);
 }
 
 /** Returns what a write counts toward limits and pages, in bytes. */
@@ -117,7 +116,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
       tally(replaced.write, -1);
       places.get(key)!.slot = null;
     }
-    if (!key.startsWith(MEMBER_PREFIX)) latestEntry = position;
+    if (isEntryKey(key)) latestEntry = position;
     slots.set(key, slot);
     places.set(key, place);
     log.push(place);
