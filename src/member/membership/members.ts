@@ -41,7 +41,6 @@ export function createMembers(
   const ring = createRing(toRingMember({ name, address: null }, list.self().zone));
   const roster = createRoster(parts, ring, settings);
   const pickFailed = createReconnect(roster, list);
-  roster.load();
   const verdicts = createVerdicts(parts, ring, roster);
   const relay = createRelay(parts, ring);
   const own = createOwnRecord(parts, ring, relay, settings);

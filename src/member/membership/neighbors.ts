@@ -1,5 +1,4 @@
 /** The current neighbors of a member, and which of them answer. */
-import { locate } from '../../transport/names.ts';
 import type { Failure, PeerReply } from '../../transport/transport.ts';
 import { createPeer, type Peer } from '../peer.ts';
 import type { MemberSettings, PartnerChoice } from '../settings.ts';
@@ -16,7 +15,6 @@ export interface Neighbors {
   readonly failures: ReadonlyMap<string, Failure>;
   /** Returns when a neighbor last answered a call, as a time of `Date.now()`. */
   answeredAt(name: string): number | undefined;
-  /** Adds a neighbor, or moves it to another address. */
   add(peer: Peer): void;
   remove(name: string): void;
   replace(all: readonly Peer[]): void;
@@ -48,11 +46,8 @@ export function createNeighbors(choice: PartnerChoice, settings: MemberSettings)
     failures,
     answeredAt: (name) => answeredAt.get(peers.get(name)!),
     add(peer) {
-      const old = peers.get(peer.name);
-      if (old !== undefined && locate(old) === locate(peer)) return;
       peers.set(peer.name, peer);
-      failures.delete(peer.name);
-      if (old === undefined) choice.setNeighbors([...peers.keys()]);
+      choice.setNeighbors([...peers.keys()]);
     },
     remove(name) {
       if (!peers.delete(name)) return;

@@ -22,11 +22,14 @@ export function createReconnect(roster: Roster, list: MemberList): (turn: number
   /** By address, in the order of their failures. */
   const failed = new Map<string, Attempts>();
 
-  roster.onChange((member, hasFailed) => {
+  function note(member: Peer, hasFailed: boolean): void {
     const address = locate(member);
     failed.delete(address);
     if (hasFailed) failed.set(address, { member, backoff: 1, lastTurn: -Infinity });
-  });
+  }
+
+  for (const member of roster.listFailed()) note(member, true);
+  roster.onChange(note);
   return (turn) => {
     const due: Peer[] = [];
     for (const [rank, [address, attempts]] of [...failed].reverse().entries()) {

@@ -16,15 +16,14 @@ import { DEPTH, type Ring, type RingMember, toRingMember } from './ring.ts';
 
 export interface Roster {
   readonly unheard: ReadonlyMap<RingMember, unknown>;
-  /** Applies the saved records, and from then on each new one. A verdict on a listed member waits for `fail`. */
-  load(): void;
   /** Returns another member, also one that has failed. */
   find(name: string): RingMember | undefined;
   hasFailed(name: string): boolean;
+  listFailed(): RingMember[];
   /** Notes a sign of life that cannot be a replay. */
   hear(member: RingMember): void;
   suspect(member: RingMember): void;
-  /** Applies the verdict on a member. */
+  /** Applies the verdict on a member. One on a listed member waits for this. */
   fail(member: RingMember): void;
   /** Takes all others for failed, but writes nothing, because the fault may be this node's. */
   isolate(): void;
@@ -113,18 +112,17 @@ export function createRoster({ store, list }: Parts, ring: Ring, settings: Membe
     }
   }
 
+  for (const { write } of store.slots.values()) apply(write, (former) => saved.add(former));
+  fresh.clear();
+  store.subscribe(({ write }) => apply(write, (former) => showFormer(list, former)));
   return {
     unheard,
     hear,
     fail,
     isolate,
-    load() {
-      for (const { write } of store.slots.values()) apply(write, (former) => saved.add(former));
-      fresh.clear();
-      store.subscribe(({ write }) => apply(write, (former) => showFormer(list, former)));
-    },
     find: (name) => members.get(name),
     hasFailed: (name) => members.has(name) && !ring.has(members.get(name)!),
+    listFailed: () => [...members.values()].filter((member) => !ring.has(member)),
     onChange: (listener) => void listeners.push(listener),
     suspect(member) {
       if (!unheard.has(member)) list.show(member, 'suspect');
