@@ -57,6 +57,9 @@ export type PostExchange = (
 export const postWithFetch: PostExchange = ({ url }, request) =>
   fetch(url + EXCHANGE_PATH, { ...request, method: 'POST', redirect: 'manual' });
 
+/** 64 kbit/s. A lower rate would keep a large request to a frozen node open for minutes. */
+const SLOW_BYTES_PER_MS = 8;
+
 /** A transport that receives its messages from the node's own HTTP handler. */
 export interface HttpTransport extends ConnectedTransport {
   /** Passes a message to the node. Returns the reply, null for an invalid message, or `closed`. */
@@ -105,25 +108,51 @@ export function createHttpTransport(
     async exchange(neighbor, message, abandoned, endpoint = endpoints.get(neighbor) ?? undefined) {
       if (endpoint?.url === undefined)
         return others?.exchange(neighbor, message, abandoned, endpoint) ?? NO_TCP;
-      const timeout = AbortSignal.timeout(deadline);
+      const body = JSON.stringify(message);
+      const isSealed = 'sealed' in message;
+      const { signal: timeout, allow, end } = startDeadline(deadline);
+      // Nothing shows how far a request has got.
+      if (isSealed) allow(body.length);
       const signal = abandoned ? AbortSignal.any([timeout, abandoned]) : timeout;
       const fail = (kind: 'lost' | 'unreachable', reason: string): PeerReply => ({
         kind,
         reason: timeout.aborted ? `no answer in ${deadline} ms` : reason,
       });
-      const isSealed = 'sealed' in message;
       try {
         const headers = isSealed ? sealedHeaders : plainHeaders;
-        const request = { headers, body: JSON.stringify(message), signal };
+        const request = { headers, body, signal };
         const response = await post(endpoint, request, isSealed);
         if ('unsent' in response) return fail('unreachable', response.unsent);
-        const text = await readText(response, isSealed ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
+        const text = await readText(response, isSealed ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES, allow);
         const tokenAdvice = isSealed ? adviseOnToken(nameOption) : undefined;
         return toReply(endpoint.url, response.status, text, tokenAdvice);
       } catch (error) {
         return fail('lost', (error as Error).message);
+      } finally {
+        end();
       }
     },
+  };
+}
+
+/** Starts a deadline in milliseconds, which grows by the time that a slow link needs for the bytes that it is told of. */
+function startDeadline(deadline: number) {
+  const over = new AbortController();
+  let extra = 0;
+  let timer = setTimeout(expire, deadline);
+
+  function expire(): void {
+    if (extra < 1) over.abort();
+    else timer = setTimeout(expire, extra);
+    extra = 0;
+  }
+
+  return {
+    signal: over.signal,
+    allow(bytes: number): void {
+      extra += bytes / SLOW_BYTES_PER_MS;
+    },
+    end: () => clearTimeout(timer),
   };
 }
 
@@ -177,13 +206,18 @@ export function explainStatus(status: number): string {
 }
 
 /** Returns an empty string if the body is too large. */
-async function readText({ body }: ExchangeResponse, maxBytes: number): Promise<string> {
+async function readText(
+  { body }: ExchangeResponse,
+  maxBytes: number,
+  onChunk: (bytes: number) => void,
+): Promise<string> {
   const utf8 = new TextDecoder();
   let text = '';
   let size = 0;
   for await (const chunk of body ?? []) {
     size += chunk.length;
     if (size > maxBytes) return '';
+    onChunk(chunk.length);
     text += utf8.decode(chunk, { stream: true });
   }
   return text;

@@ -113,8 +113,11 @@ export interface PeerListener {
   close(): Promise<void>;
 }
 
-/** How long an exchange over TCP or HTTP may take, in milliseconds. */
+/** How long an exchange over TCP or HTTP may take, in milliseconds. A sealed one may take longer while it makes progress. */
 export const EXCHANGE_DEADLINE = 5000;
+
+/** The slowest progress that counts, which is 8 kbit/s. */
+export const MIN_BYTES_PER_MS = 1;
 
 /** The most bytes of a sealed message, in any transport's form. A page and the heads take under 460 KiB of it. */
 export const MAX_SEALED_BYTES = 512 * 1024;

@@ -1,13 +1,20 @@
 import type { Socket } from 'node:net';
 import { type Address, formatAddress } from '../../server/address.ts';
 import { lookUpIPv4First, lookUpOrRecall } from '../../server/lookup.ts';
-import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply, refuse } from '../transport.ts';
+import {
+  EXCHANGE_DEADLINE,
+  MIN_BYTES_PER_MS,
+  type PeerMessage,
+  type PeerReply,
+  refuse,
+} from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
 import { connectTo, REFUSED } from './connect.ts';
 import {
   type Framing,
   formatPeerMessage,
   GOODBYE,
+  PROGRESS,
   REFUSAL,
   readPlain,
   readSealed,
@@ -152,7 +159,8 @@ function exchangeOn(
 ): Promise<PeerReply> {
   const { promise, resolve } = Promise.withResolvers<PeerReply>();
   const remaining = Math.max(Math.round(startedAt + deadline - performance.now()), 0);
-  const timer = setTimeout(fail, remaining, `no answer in ${deadline} ms`);
+  let timer = setTimeout(fail, remaining, `no answer in ${deadline} ms`);
+  const text = formatPeerMessage(message, framing);
   const isSealed = 'sealed' in message;
   const read = isSealed ? readSealed() : readPlain();
   let received = 0;
@@ -173,9 +181,20 @@ function exchangeOn(
     return advice === undefined ? reason : `${reason} (${advice})`;
   }
 
-  function onData(piece: Buffer): void {
+  /** Each sign of progress starts the deadline again, but a drip does not keep the exchange open. */
+  function extend(): void {
+    if (performance.now() - startedAt > (text.length + received) / MIN_BYTES_PER_MS) return;
+    clearTimeout(timer);
+    timer = setTimeout(fail, deadline, `no progress in ${deadline} ms`);
+  }
+
+  function onData(data: Buffer): void {
+    let begin = 0;
+    while (isSealed && received === 0 && data[begin] === PROGRESS.charCodeAt(0)) begin++;
+    const piece = data.subarray(begin);
     received += piece.length;
     const reply = read(piece);
+    if (reply === 'incomplete' && isSealed) extend();
     if (reply === 'incomplete') return;
     const keepsAlive = framing === 'keep-alive' && reply.framing === framing;
     const isOnly = (line: string) => received === piece.length && piece.toString() === line;
@@ -197,6 +216,6 @@ function exchangeOn(
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);
-  socket.write(formatPeerMessage(message, framing));
+  socket.write(text);
   return promise;
 }

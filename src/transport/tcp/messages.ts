@@ -24,6 +24,9 @@ const FRAMINGS = {
 /** A node that stops sends this on a connection that it kept, and ignores any request that it has not answered yet. */
 export const GOODBYE = '\n';
 
+/** A node with a period sends this while a request keeps arriving, because its sender sees nothing of that. */
+export const PROGRESS = ' ';
+
 /** A node with a period sends this before it closes, if it cannot open a sealed message. A proxy would only close. */
 export const REFUSAL = 'refused\n';
 
@@ -36,7 +39,7 @@ export interface ReceivedMessage {
 }
 
 /** Maximum message length that nodes of the original Python implementation read, in bytes. */
-const MAX_MESSAGE_BYTES = 1024;
+export const MAX_PLAIN_BYTES = 1024;
 /** Matches each beginning of a framed message. */
 const INCOMPLETE = /^[^:\n]*(:(\t[^\n]*)?)?$/;
 const SEALED = /^([^:\n]{1,255}):\t~([\w+/=]+)(\r?\n)$/;
@@ -66,7 +69,7 @@ export function readPlain(): MessageReader {
 export function readSealed(): MessageReader {
   let text = '';
   return (piece) => {
-    const isHead = text.length < MAX_MESSAGE_BYTES;
+    const isHead = text.length < MAX_PLAIN_BYTES;
     text += piece.toString('latin1');
     // An unframed message would never end.
     if (text.length > MAX_SEALED_BYTES || (isHead && /:([^\t]|\t[^~])/.test(text))) return INVALID;
@@ -79,7 +82,7 @@ export function readSealed(): MessageReader {
 
 /** Parses the bytes that have arrived since the last message. Whitespace around the value is ignored. */
 export function parsePeerMessage(bytes: Buffer): ReceivedMessage | 'incomplete' {
-  if (bytes.length > MAX_MESSAGE_BYTES) return INVALID;
+  if (bytes.length > MAX_PLAIN_BYTES) return INVALID;
   // A piece may end within a character, so it cannot be decoded yet.
   if (INCOMPLETE.test(bytes.toString('latin1'))) return 'incomplete';
   let text: string;

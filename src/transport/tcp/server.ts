@@ -3,6 +3,7 @@ import {
   EXCHANGE_DEADLINE,
   isSealedMessage,
   MAX_SEALED_BYTES,
+  MIN_BYTES_PER_MS,
   type PeerMessage,
 } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
@@ -11,7 +12,9 @@ import {
   type Framing,
   formatPeerMessage,
   GOODBYE,
+  MAX_PLAIN_BYTES,
   type MessageReader,
+  PROGRESS,
   REFUSAL,
   type ReceivedMessage,
   readPlain,
@@ -36,6 +39,8 @@ const MAX_KEPT_CONNECTIONS = { plain: 256, sealed: 2048 };
 const MESSAGE_TIMEOUT_MS = REUSE_WINDOW_MS.plain + EXCHANGE_DEADLINE;
 /** The same once a sealed message has been accepted on it. */
 const SEALED_TIMEOUT_MS = REUSE_WINDOW_MS.sealed + EXCHANGE_DEADLINE;
+/** The least time between two reports of progress, in milliseconds. */
+const PROGRESS_MS = 1000;
 /** How long a peer that has connected may take to send its message when the server closes, in milliseconds. */
 const CLOSING_DEADLINE_MS = 500;
 
@@ -87,11 +92,29 @@ export function createTcpServer(
     const { remoteAddress } = socket;
     let timer = setTimeout(drop, MESSAGE_TIMEOUT_MS, socket);
     let read: MessageReader | null = null;
+    /** What has arrived of a message since it began, or since the last report. */
+    let progress = { since: 0, bytes: 0 };
+
+    function noteProgress(bytes: number): void {
+      const now = performance.now();
+      progress.bytes += bytes;
+      const time = now - progress.since;
+      if (
+        time < PROGRESS_MS ||
+        progress.bytes <= Math.max(time * MIN_BYTES_PER_MS, MAX_PLAIN_BYTES)
+      )
+        return;
+      progress = { since: now, bytes: 0 };
+      timer.refresh();
+      socket.write(PROGRESS);
+    }
+
     socket.on('data', (piece: Buffer) => {
       if (socket.writableEnded) return;
+      if (read === null) progress = { since: performance.now(), bytes: 0 };
       read ??= startMessage();
       const request = read(piece);
-      if (request === 'incomplete') return;
+      if (request === 'incomplete') return noteProgress(piece.length);
       read = null;
       if (request.message !== null && 'sealed' in request.message) {
         clearTimeout(timer);
