@@ -10,7 +10,7 @@ import { EntryService } from '../../src/base/gen/gossip/v1/entries_pb.ts';
 import { median } from '../../src/base/statistics/index.ts';
 import { withReadyState } from '../../src/member/saved/ready-state.fixture.ts';
 import { MAX_STORE_BYTES } from '../../src/member/store/entries.ts';
-import { measureWrite } from '../../src/member/store/store.ts';
+import { measureWrite } from '../../src/member/store/write.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
 import { findFreePorts } from '../../src/server/free-ports.ts';
 

@@ -86,6 +86,39 @@ needs(test, 'POSIX')('a member that gets SIGTERM has left, and never fails', () 
   }),
 );
 
+needs(test, 'POSIX')('an ephemeral entry follows its member, and a TTL outlasts a restart', () =>
+  withSites(3, temporaryFolder(), async (sites) => {
+    const [seed, other, owner] = sites;
+    const start = (site: Site) => site.start({ GOSSIP_PERIOD: '200ms' });
+    async function untilKeys(watchers: Site[], keys: string): Promise<void> {
+      const list = async ({ call }: Site) => (await call('List')).entries?.map(({ key }) => key);
+      for (const site of watchers)
+        await until(`${site.name} has ${keys}`, async () => (await list(site))?.join() === keys);
+    }
+    await Promise.all(sites.map(start));
+    await untilAllAlive(sites);
+    const puts = [
+      { key: 'brief', value: '', ttl: '100ms' },
+      { key: 'hour', value: '', ttl: '1h' },
+      { key: 'owned', value: '', ephemeral: true },
+    ];
+    assert.equal(await owner.call('Write', { puts }), {});
+    await untilKeys(sites, 'hour,owned');
+
+    owner.signal('SIGSTOP');
+    await untilKeys([seed, other], 'hour');
+    owner.signal('SIGCONT');
+    await untilKeys(sites, 'hour,owned');
+
+    await owner.stop('SIGKILL');
+    await untilKeys([seed, other], 'hour');
+    await start(owner);
+    await untilAllAlive(sites);
+    await untilKeys(sites, 'hour');
+    assert.match((await owner.call('Get', { key: 'hour' })).ttl, /^3\d{3}(\.\d+)?s$/);
+  }),
+);
+
 test('ZONE, TAGS and SetTags reach a member in another zone', () =>
   withSites(2, temporaryFolder(), async (sites, address) => {
     const [east, west] = sites;

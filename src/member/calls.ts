@@ -7,7 +7,7 @@ import { type Counters, createCounters, type PeerReply } from '../transport/tran
 import type { Identity } from './identity.ts';
 import type { Neighbors } from './membership/neighbors.ts';
 import type { Peer } from './peer.ts';
-import type { Repair } from './repair.ts';
+import type { Repair } from './repair/repair.ts';
 import { createRoundTrips, type RoundTrips } from './round-trips.ts';
 import type { Payload } from './settings.ts';
 import type { Store } from './store/store.ts';
@@ -79,9 +79,10 @@ export function createCalls(
     if (reply.kind !== 'reply') return reply;
     const { note } = reply.message;
     if (note.hash === hash) repair.skip(peer, { pulled: note.position, pushed: position });
+    const differs = note.hash !== hash || repair.needsTimes(peer, note);
     // A repair names the callee's start, which shows that a leave is no replay.
-    const repairs = stopping.aborted ? !note.leaving : compares && note.hash !== hash;
-    return repairs ? repair.run(peer, reply.message, signal) : reply;
+    const repairs = stopping.aborted ? !note.leaving : compares && differs;
+    return repairs ? repair.run(peer, reply.message, pulled, signal) : reply;
   }
 
   async function untilStop(peer: Peer, make: (signal: AbortSignal) => Promise<Outcome>) {

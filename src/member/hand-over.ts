@@ -5,7 +5,7 @@
 import type { Membership } from './membership/membership.ts';
 import type { Parts } from './parts.ts';
 import type { Peer } from './peer.ts';
-import { isEntry } from './store/entries.ts';
+import { isEntry } from './store/write.ts';
 import type { Opened } from './wire/seal.ts';
 
 /** How long a member waits only to say that it leaves, in milliseconds. A frozen neighbor must not delay each stop. */
@@ -49,7 +49,8 @@ export function createHandOver(
     const over = new AbortController();
     const listed = membership.leave(over.signal);
     const end = store.position();
-    const countAfter = (position: number) => store.read(position, Infinity, isEntry).writes.length;
+    const countAfter = (position: number) =>
+      store.read(position, Infinity, (slot) => isEntry(slot) && slot.write).writes.length;
     const ended = Promise.withResolvers<void>();
     const timers = [setTimeout(ended.resolve, deadline)];
     let handed = countAfter(0) === 0 ? end : 0;

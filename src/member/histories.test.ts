@@ -1,16 +1,29 @@
 /**
- * Random histories of writes and faults, against a model of the stamps. GOSSIP_RUNS=full tries 1,000 of them.
+ * Random histories of writes and faults, against a model. GOSSIP_RUNS=full tries 1,000 of them, and
+ * GOSSIP_SEEDS=FIRST-LAST those seeds.
  *
- * Nodes restart with and without their states, seeds are absent, and backups are opened beside the cluster. Members have
- * zones, and tags that change. Some deaths close the port, and others are silent.
- *
- * Each value is written once, and each key is deleted at most once, so `onEntry` shows which write a node holds.
+ * Entries may expire, or be ephemeral. Nodes stay away for long, and restart empty, from old backups, from edited ones,
+ * or from those of an earlier release. Seeds are absent, and backups are opened beside the cluster. Members have zones,
+ * and tags that change. Some deaths close the port, and others are silent. In most histories, nodes forget their
+ * tombstones within moments.
  */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import {
+  type Backup,
+  below,
+  type Change,
+  createModel,
+  NO_BACKUP,
+  oneOf,
+  type Start,
+} from './history-model.fixture.ts';
 import { type Network, type TestNode, TOKEN, withNetwork } from './network.fixture.ts';
+import { RETENTION } from './store/tombstones.ts';
+import { createSeal } from './wire/seal.ts';
 
 const HISTORIES = process.env.GOSSIP_RUNS === 'full' ? 500 : 10;
+const [FIRST, LAST] = process.env.GOSSIP_SEEDS?.split('-').map(Number) ?? [1, HISTORIES];
 const STEPS = 80;
 /** Before a rotation, and its steps: accept, switch, retire. */
 const TOKENS = [
@@ -19,20 +32,18 @@ const TOKENS = [
   { peerToken: `${TOKEN}-2`, acceptedPeerToken: TOKEN },
   { peerToken: `${TOKEN}-2` },
 ];
-const SKEWS = [0, 0, 30, -2000, 3_600_000, -86_400_000];
+const YEAR = 365 * 86_400_000;
+const SKEWS = [0, 0, 30, -2000, 3_600_000, -86_400_000, 10 * YEAR, -10 * YEAR];
 const ZONES = [undefined, 'east', 'west'];
-/** Three such values fill the first page of a call. */
+const TTLS = [0, 0, 0, 0, 200, 3000, 30_000, YEAR];
+const GRACES = [1, 50, 1000, 8000];
+/** The smaller one holds two tombstones. */
+const BUDGETS = [150, RETENTION.maxBytes];
+const USUAL = { ...RETENTION };
+/** One such value fills the first page of a call. */
 const LARGE = 20_000;
 
 type Kind = 'members' | 'graph';
-/** The stamp that a node holds for each key. */
-type Stamps = Map<string, number>;
-
-/** A saved state, with the stamps that it holds. */
-interface Backup {
-  readonly text?: string;
-  readonly stamps: Stamps;
-}
 
 interface Site {
   readonly name: string;
@@ -44,13 +55,11 @@ interface Site {
   isStopping?: boolean;
   /** Those that its current start has set last. */
   tags?: Record<string, string>;
-  saved?: Backup;
-  stamps: Stamps;
+  start?: Start;
+  /** It does not start before this step. */
+  awayUntil: number;
 }
 
-const below = (count: number) => Math.floor(Math.random() * count);
-const oneOf = <Item>(items: readonly Item[]) => items[below(items.length)];
-const identify = (key: string, value = 'deleted') => `${key} ${value.slice(0, 12)}`;
 const isUp = ({ node }: Site) => node !== undefined && !node.isDead;
 
 /** Returns the sites of a connected graph. For some edges, only one end lists the other. */
@@ -60,8 +69,7 @@ function drawSites(count: number): Site[] {
     const others = [...new Set(sites.length > 0 ? [oneOf(sites), oneOf(sites)] : [])];
     for (const other of others) if (name === 'b' || below(3) > 0) other.neighbors.push(name);
     const neighbors = others.map((other) => other.name);
-    const backups = [{ stamps: new Map() }];
-    sites.push({ name, neighbors, backups, rotation: 0, stamps: new Map() });
+    sites.push({ name, neighbors, backups: [NO_BACKUP], rotation: 0, awayUntil: 0 });
   }
   return sites;
 }
@@ -80,7 +88,7 @@ async function disturb(network: Network, site: Site): Promise<void> {
 function checkStatuses(survivors: Site[]): void {
   const describe = ({ node }: Site) =>
     node!.listMembers().map(({ name, status }) => `${name} ${status}`);
-  // Nodes forget former members by their own clocks, of which some are a day apart.
+  // Nodes forget former members by their own clocks, of which some are years apart.
   const gone = new Set(survivors.flatMap(describe).filter((text) => !text.endsWith('alive')));
   assert.is(new Set([...gone].map((text) => text[0])).size, gone.size, [...gone].join());
   for (const { name, node } of survivors) {
@@ -95,6 +103,16 @@ function checkStatuses(survivors: Site[]): void {
   }
 }
 
+/** Nodes forget at different moments, which must cause no repair. */
+async function checkQuiet(network: Network): Promise<void> {
+  const reader = createSeal('reader', [TOKEN, `${TOKEN}-2`]);
+  const { length } = network.sent;
+  await network.pass(3000);
+  const notes = network.sent.slice(length).filter(({ from }) => !from.startsWith('copy'));
+  const hashes = new Set(notes.map(({ message }) => reader.open(message)!.note.hash));
+  assert.ok(hashes.size <= 1, 'the hashes differ');
+}
+
 /** Whatever came before, all know of a silent death within six periods, and of a closed port within one. */
 async function checkDetection(network: Network, survivors: Site[]): Promise<void> {
   const [silent, killed, ...rest] = survivors;
@@ -107,37 +125,56 @@ async function checkDetection(network: Network, survivors: Site[]): Promise<void
   checkStatuses(rest);
 }
 
+async function readStamp(network: Network, node: TestNode, key: string): Promise<number> {
+  const request = new Request('http://localhost/gossip.v1.EntryService/InspectEntry', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'gossip-token': 'secret' },
+    body: JSON.stringify({ key }),
+  });
+  return (await (await network.runAs(node, () => node.fetch(request))).json()).stamp ?? 0;
+}
+
 /** Plays a history, checks it, and returns its messages. With `isFull`, two nodes fill their stores while apart. */
 async function play(network: Network, kind: Kind, isFull = false) {
   const sites = drawSites(isFull ? 2 : 3 + below(4));
-  const padding = oneOf([0, LARGE]);
+  const padding = oneOf([0, 0, LARGE]);
   const keyCount = oneOf([4, 30]);
-  const stampOf = new Map<string, number>();
-  /** The stamps of every start of every node. */
-  const starts: Stamps[] = [];
-  const problems: string[] = [];
+  const forgets = below(5) > 0;
+  const appends = below(2) === 0;
+  const model = createModel(network.now, forgets);
+  const { changes, problems, describe, identify } = model;
+  const starts: Start[] = [];
   const seeds = oneOf([['a'], ['a', 'b'], sites.map(({ name }) => name)]);
   const copies: TestNode[] = [];
   const readyNodes = new WeakSet<TestNode>();
+  let step = 0;
 
-  async function start(site: Site, backup = site.backups[0]): Promise<void> {
-    const stamps = new Map(backup.stamps);
-    starts.push(stamps);
+  async function start(site: Site, backup = site.backups.at(-1)!): Promise<void> {
+    const skew = below(2) ? backup.skew : oneOf(SKEWS);
+    const start = model.begin(site.name, backup, skew);
+    starts.push(start);
     const rotation = Math.min(...sites.map((other) => other.rotation + 1), TOKENS.length - 1);
-    Object.assign(site, { stamps, rotation, saved: backup, isStopping: false, tags: {} });
-    const save = (text: string) => (site.saved = { text, stamps: new Map(stamps) });
+    Object.assign(site, { start, rotation, isStopping: false, tags: {} });
+    const storage = {
+      load: () => backup.text,
+      save: (text: string) => model.save(start, skew, text),
+      append: appends
+        ? (line) => model.save(start, skew, start.saved.text + line, line)
+        : undefined,
+    };
+    if (forgets) Object.assign(RETENTION, { graceMs: oneOf(GRACES), maxBytes: oneOf(BUDGETS) });
     site.node = await network.start(site.name, {
       ...(kind === 'members' ? { join: seeds } : { neighbors: site.neighbors }),
       ...TOKENS[rotation],
       zone: oneOf(ZONES),
-      storage: isFull ? undefined : { load: () => backup.text, save },
-      skew: oneOf(SKEWS),
-      onEntry(key, value) {
-        const stamp = stampOf.get(identify(key, value))!;
-        if (!(stamp >= (stamps.get(key) ?? 0))) problems.push(`${site.name} went back in ${key}`);
-        stamps.set(key, stamp);
-      },
+      storage: isFull ? undefined : storage,
+      token: 'secret',
+      skew,
+      onEntry: (key, value) => model.show(start, key, value),
     });
+    Object.assign(RETENTION, USUAL);
+    for (const [key, value] of site.node.entries())
+      if (!start.shown.has(key)) model.show(start, key, value);
     const { node } = site;
     node
       .ready()
@@ -159,39 +196,65 @@ async function play(network: Network, kind: Kind, isFull = false) {
     await network.pass(0);
   }
 
-  async function write({ node, stamps }: Site, key: string, size: number | null): Promise<void> {
+  /** Writes the keys in one batch. A size of null deletes one. */
+  async function write({ node, start }: Site, sizes: Map<string, number | null>): Promise<void> {
     if (!readyNodes.has(node!)) return;
-    const value = size === null ? undefined : `${stampOf.size}`.padEnd(12 + size);
-    if (stampOf.has(identify(key, value))) return;
-    const clock = network.runAs(node!, Date.now) * 1000;
-    stampOf.set(identify(key, value), Math.max(clock, (stamps.get(key) ?? 0) + 1));
-    if (value === undefined) return node!.delete(key);
-    await node!.put(key, value).catch(({ message }) => {
-      assert.ok(isFull && message.includes('the entries would take more'), message);
+    const batch = { puts: [], deletes: [] };
+    const seen = new Map(start!.stamps);
+    const made = [...sizes].map(([key, size]): Change => {
+      const ttlMs = isFull ? 0 : oneOf(TTLS);
+      const isEphemeral = size !== null && kind === 'members' && !isFull && below(5) === 0;
+      const endsAt = size === null ? 0 : network.now() + (ttlMs || Infinity);
+      const change = { key, stamp: Infinity, endsAt, isEphemeral, writer: start };
+      const value = `${changes.push(change) - 1}`.padEnd(12 + size!);
+      if (size === null) batch.deletes.push({ key });
+      else
+        batch.puts.push({
+          key,
+          value,
+          ttl: ttlMs ? `${ttlMs}ms` : undefined,
+          ephemeral: isEphemeral,
+        });
+      return change;
     });
+    try {
+      await node!.write(batch);
+    } catch ({ message }) {
+      assert.ok(isFull && message.includes('the entries would take more'), message);
+      changes.length -= made.length;
+      return;
+    }
+    for (const change of made)
+      model.settle(change, await readStamp(network, node!, change.key), seen.get(change.key));
   }
 
-  function backUp({ backups, saved }: Site): void {
-    backups.push(saved!);
+  function backUp({ backups, start }: Site): void {
+    backups.push(start!.saved);
   }
 
   function kill(site: Site): void {
     if (below(2)) network.kill(site.node!);
     site.node!.isDead = true;
+    site.start!.isOver = true;
+    site.awayUntil = below(4) === 0 ? step + below(STEPS) : 0;
     backUp(site);
   }
 
   async function leave(site: Site): Promise<void> {
-    const { node, stamps } = site;
-    const last = [...stamps];
+    const { node, start } = site;
+    const last = [...start!.shown.values()];
+    const deleted = [...start!.gone].filter(({ endsAt }) => endsAt === Infinity);
     const others = sites.filter((other) => other !== site && isUp(other) && !other.isStopping);
     const earlierStarts = starts.length;
-    const heirs = others.map((other) => other.stamps);
+    const heirs = others.map((other) => other.start!);
     site.isStopping = true;
+    start!.isOver = true;
     await node!.close();
     kill(site);
     if (node!.lines.some((line) => line.startsWith('no neighbor that stays'))) return;
-    const hasAll = (heir: Stamps) => last.every(([key, stamp]) => heir.get(key)! >= stamp);
+    const hasAll = (heir: Start) =>
+      last.every((put) => model.keeps(heir, put, model.mayBeHidden)) &&
+      deleted.every((put) => heir.shown.get(put.key) !== put || model.isDamaged(put.key));
     if (last.length > 0 && ![...heirs, ...starts.slice(earlierStarts)].some(hasAll))
       problems.push(`${site.name} left with writes, and did not say so`);
   }
@@ -217,13 +280,18 @@ async function play(network: Network, kind: Kind, isFull = false) {
   }
 
   async function takeStep(site: Site): Promise<void> {
-    if (!isUp(site)) return start(site, oneOf([site.backups[0], ...site.backups.slice(-3)]));
+    const { backups, awayUntil } = site;
+    if (!isUp(site) && step < Math.min(awayUntil, STEPS)) return;
+    const backup = oneOf([backups[0], oneOf(backups), ...backups.slice(-2)]);
+    if (!isUp(site)) return start(site, below(6) ? backup : model.edit(backup));
     if (site.isStopping) return;
-    const put = () => write(site, `k${below(keyCount)}`, oneOf([0, padding, padding]));
-    async function putMany(): Promise<void> {
-      for (let count = 0; count < 8; count++) await put();
+    const draw = () => [`k${below(keyCount)}`, oneOf([0, padding, padding])] as const;
+    const put = () => write(site, new Map([draw()]));
+    const putMany = () => write(site, new Map(Array.from({ length: 8 }, draw)));
+    const remove = (key = `k${below(keyCount)}`) => write(site, new Map([[key, null]]));
+    async function removeMany(): Promise<void> {
+      for (const key of [...site.start!.shown.keys()].slice(0, 4)) await remove(key);
     }
-    const remove = () => write(site, `k${below(keyCount)}`, null);
     const end = () => (below(2) ? kill(site) : void leave(site));
     const keep = () => (below(3) ? backUp(site) : openCopy(site));
     await oneOf([
@@ -231,6 +299,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
       put,
       putMany,
       remove,
+      removeMany,
       end,
       keep,
       changeNetwork,
@@ -238,57 +307,84 @@ async function play(network: Network, kind: Kind, isFull = false) {
     ])();
   }
 
+  if (!isFull && below(4) === 0) {
+    const drawOld = model.drawOldStates();
+    for (const { name, backups } of [...sites, ...sites]) backups.push(drawOld(name));
+  }
   for (const site of sites) if (isFull || below(4)) await start(site);
   await network.pass(isFull ? 4000 : oneOf([0, 11_000]));
   if (isFull) {
     network.isCut = () => true;
-    for (let key = 0; key < 280; key++) await write(sites[key % 2], `full${key}`, 65_000);
+    for (let key = 0; key < 280; key++)
+      await write(sites[key % 2], new Map([[`full${key}`, 65_000]]));
     network.isCut = () => false;
     await network.pass(10_000);
     assert.is(sites[0].node!.entries().size, 280, 'a merge is never refused');
   }
-  for (let step = 0; step < (isFull ? 12 : STEPS); step++) {
+  for (; step < (isFull ? 12 : STEPS); step++) {
     await takeStep(oneOf(sites));
     for (let count = below(4); count > 0; count--) await replay();
     await network.pass(oneOf([0, 5, 30, 100, 300, 1000, below(8) ? 0 : 25_000]));
   }
+  step = STEPS;
   await network.pass(6000);
+  // Most earlier edits are overwritten by now.
+  const edited = oneOf(sites);
+  if (isUp(edited) && !isFull && below(2)) {
+    kill(edited);
+    await start(edited, model.edit(edited.backups.at(-1)!));
+  }
   // A graph needs all its nodes to be connected, and members need a seed.
   for (const site of kind === 'graph' ? sites : [sites[0]]) if (!isUp(site)) await takeStep(site);
   const survivors = sites.filter(isUp);
-  const reached = survivors.flatMap(({ stamps }) => [...stamps]);
+  const reached = survivors.flatMap(({ start }) => [...start!.shown.values()]);
+  const gone = survivors.flatMap(({ start }) => [...start!.gone]);
+  const stamps = survivors.flatMap(({ start }) => [...start!.stamps]);
   Object.assign(network, { loss: 0, delay: () => 10, isCut: () => false });
   await network.pass(90_000);
 
-  assert.equal(problems, []);
   for (const copy of copies) assert.equal(copy.members(), [copy.name], 'a copy has met a member');
   assert.not(network.sent.some(({ from, to }) => from.startsWith('copy') && to !== from));
   if (kind === 'members') checkStatuses(survivors);
-  const list = ({ node }: Site) => [...node!.entries()].map((entry) => identify(...entry));
+  // Where all nodes that have an entry were down, each goes by its own clock.
+  const list = ({ node }: Site) =>
+    [...node!.entries().values()]
+      .filter((value) => !identify(value).isDoubted)
+      .map((value) => value.replaceAll(' ', ''));
   for (const site of survivors) {
-    const { name, node, neighbors, stamps } = site;
+    const { name, node, neighbors, start } = site;
     const readiness = network.runAs(node!, () => node!.fetch(new Request('http://a/readyz')));
     await network.pass(1000);
     assert.is(await (await readiness).text(), 'ready\n', name);
     assert.equal(list(site), list(survivors[0]), `${name} has other entries`);
-    for (const [key, stamp] of reached) assert.ok(stamps.get(key)! >= stamp, `${name} lost ${key}`);
+    assert.is(node!.entries().size, start!.shown.size, `${name} has not reported a change`);
+    for (const put of reached) assert.ok(model.keeps(start!, put), `${name} lost ${describe(put)}`);
+    for (const put of start!.shown.values()) {
+      const isOver = put.endsAt < network.now() || (put.isEphemeral && put.writer!.isOver);
+      const isBeaten = stamps.some(([key, stamp]) => key === put.key && stamp > put.stamp);
+      if (isOver || gone.includes(put) || (isBeaten && !forgets))
+        model.report(put.key, `${name} still shows ${describe(put)}`);
+    }
     const isNear = (other: Site) =>
       other === site || neighbors.includes(other.name) || other.neighbors.includes(name);
     const members = (kind === 'graph' ? sites.filter(isNear) : survivors).map(({ name }) => name);
     assert.equal(node!.members(), members, `${name} has other members`);
   }
+  assert.equal(problems, []);
+  await checkQuiet(network);
   if (kind === 'members') await checkDetection(network, survivors);
   return network.sent;
 }
 
 for (const kind of ['members', 'graph'] as const) {
-  for (let seed = 1; seed <= HISTORIES; seed++) {
-    test(`survivors get ready, converge and lose no write: ${kind}, seed ${seed}`, async () => {
+  for (let seed = FIRST; seed <= LAST; seed++) {
+    test(`survivors get ready, converge, lose no write and bring none back: ${kind}, seed ${seed}`, async () => {
       const isFull = seed % 100 === (kind === 'members' ? 1 : 50);
       await withNetwork((network) => play(network, kind, isFull), seed);
     });
   }
 
+  if (FIRST > 1) continue;
   test(`a seed repeats each message: ${kind}`, async () => {
     const record = async () => JSON.stringify(await withNetwork((network) => play(network, kind)));
     const first = await record();

@@ -9,7 +9,8 @@
 import { locate } from '../transport/names.ts';
 import type { SavedCluster, SavedMember } from './saved/format.ts';
 import { type MemberSettings, namePlace } from './settings.ts';
-import { isEntryKey, type Store } from './store/store.ts';
+import type { Store } from './store/store.ts';
+import { isEntryKey } from './store/write.ts';
 import type { NoteInit, Opened } from './wire/seal.ts';
 
 /** Of more, a cluster keeps the smallest. A node that has only the others returns through a seed. */
@@ -56,7 +57,7 @@ export function applySeeds(saved: SavedMember, { seeds }: MemberSettings): Resto
   const writes = entries.writes.filter(([key]) => isEntryKey(key));
   if (writes.length === 0) return {};
   // The heads would claim that it still has the members.
-  return { entries: { writes, heads: [] }, cluster, hasMoved: true };
+  return { entries: { ...entries, writes, heads: [] }, cluster, hasMoved: true };
 }
 
 export function createIdentity(
@@ -93,7 +94,7 @@ export function createIdentity(
   function mayMerge({ sender, note }: Opened, isThroughSeed: boolean): boolean {
     if (identities.length > 0) return isThroughSeed && !isMoving && !note.moving;
     // Nodes that start together exchange their records before one of them founds.
-    return isThroughSeed || store.origins().includes(sender.origin);
+    return isThroughSeed || store.heads.origins().includes(sender.origin);
   }
 
   return {
@@ -120,7 +121,8 @@ export function createIdentity(
       isReady = true;
       wasReady = true;
       // Members that found at the same time have the same records, and so agree.
-      if (identities.length === 0) identities = [Math.min(origin, ...store.origins()) % 2 ** 32];
+      if (identities.length === 0)
+        identities = [Math.min(origin, ...store.heads.origins()) % 2 ** 32];
     },
     wasReady: () => wasReady,
     revision: () => revision,

@@ -2,8 +2,10 @@
  * A member of a cluster that shares entries. note.proto defines its messages.
  *
  * **Store** (store/). Each member holds all entries, in a last-writer-wins map. A write has a stamp from its writer's
- * clock, the origin that the writer drew at its start, and a sequence number. A delete writes a tombstone. The store
- * logs its writes in the order of their arrival, and keeps one hash of them all.
+ * clock, and an id: the origin that the writer drew at its start, and a sequence number. A delete writes a tombstone.
+ * The ids of tombstones, and of writes that have lost or expired, form gaps, in which the store never takes a write
+ * again. So it can forget tombstones. It logs its writes in the order of their arrival, and keeps one hash of all values
+ * and gaps. Users see the values whose time is not up, and whose owner, if they have one, is running (store/view.ts).
  *
  * **Wire** (wire/). A request and its reply are notes, sealed under the cluster's token. Each has the hash of its
  * sender's store, and the member that it is meant for merges its writes. A request may be a replay, but a reply is
@@ -21,9 +23,9 @@
  * **Broadcast** (membership/relay.ts, graph-broadcast.ts). A new write goes out at once, at a limited rate (pace.ts).
  * Among members, it enters each zone once, and goes down a tree. In a graph, each node passes it on to its neighbors.
  *
- * **Anti-entropy** (repair.ts). If the hashes differ in the call of a turn, the two stores are repaired by push and
- * pull, in pages. Heads, the highest sequence number without a gap for each origin, leave out what the receiver has.
- * This brings whatever a broadcast has missed, and all entries to a new member.
+ * **Anti-entropy** (repair/). If the hashes differ in the call of a turn, the two stores are repaired by push and pull,
+ * in pages. Heads, which say what the receiver has seen of each origin, leave that out. This brings whatever a broadcast
+ * has missed, and all entries to a new member. What still differs then is found by comparing ranges of ids.
  *
  * **Readiness** (readiness.ts, founding.ts). A member is ready once it has caught up with a ready one. If its seeds or
  * neighbors answer, but none has anything for it, it founds a cluster after a wait. Until then, calls on entries wait.

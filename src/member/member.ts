@@ -11,11 +11,12 @@ import { createNeighbors, type Neighbors } from './membership/neighbors.ts';
 import type { ResolveSeed } from './membership/seeds.ts';
 import { createPartners } from './partners.ts';
 import { CALL_WAIT, createReadiness } from './readiness.ts';
-import { createRepair } from './repair.ts';
+import { createRepair } from './repair/repair.ts';
 import { createJournal, type MemberStorage } from './saved/journal.ts';
 import type { Saver } from './saved/saver.ts';
 import type { MemberSettings, PartnerChoice, Payload } from './settings.ts';
 import { createEntries, type Entries } from './store/entries.ts';
+import { createOwners } from './store/owners.ts';
 import { createStore } from './store/store.ts';
 import { createSeal, type NoteInit, type Opened } from './wire/seal.ts';
 import { createWire } from './wire/wire.ts';
@@ -71,7 +72,7 @@ export function createMember(
 
   const seal = createSeal(name, [peerToken, ...(acceptedPeerToken ? [acceptedPeerToken] : [])]);
   const saved = storage?.saved && applySeeds(storage.saved, settings);
-  const store = createStore(seal.origin, saved?.entries);
+  const store = createStore(seal.origin, saved?.entries, stopping, log);
   const identity = createIdentity(seal.origin, store, saved ?? {}, settings);
   const wire = createWire({ seal, transport, store, identity, stopping }, settings);
   const repair = createRepair(store, wire, stopping);
@@ -88,6 +89,7 @@ export function createMember(
   const handOver = createHandOver(parts, membership);
   const saver =
     storage && createJournal({ ...storage, saved }, { store, identity, payload }, settings);
+  const owners = createOwners(store, list, seal, stopping);
   let contact: string | undefined;
   calls.onEnd(() => void saver?.save());
   calls.onEnd(showOwnAddress);
@@ -118,7 +120,7 @@ export function createMember(
   }
 
   return {
-    entries: createEntries(store, stopping, settings),
+    entries: createEntries(store, owners, stopping, settings),
     members: list,
     counters: calls.counters,
     saver,
@@ -137,6 +139,8 @@ export function createMember(
     },
     takeTurn() {
       list.expire();
+      owners.sweep();
+      store.forget();
       return Promise.all([partners.takeTurn(), membership.takeTurn(), readiness.poll()]);
     },
     answer(message) {
@@ -154,6 +158,7 @@ export function createMember(
     async stop(deadline) {
       if (stopping.aborted) return;
       stop.abort();
+      owners.sweep();
       const entries = await handOver.run(deadline);
       if (entries > 0) log('no neighbor that stays has confirmed the last writes', { entries });
     },

@@ -142,8 +142,9 @@ function createNetwork(time: VirtualTime) {
     const node = await time.runAs(owner, () => createService(prepared, WEB_PLATFORM));
     await time.pass(0);
     return Object.assign(owner, node, {
-      put: (key: string, value: string) => time.runAs(owner, () => node.put(key, value)),
-      delete: (key: string) => time.runAs(owner, () => node.delete(key)),
+      put: (...put) => time.runAs(owner, () => node.put(...put)),
+      write: (batch) => time.runAs(owner, () => node.write(batch)),
+      delete: (key) => time.runAs(owner, () => node.delete(key)),
       setTags: (tags) => time.runAs(owner, () => node.setTags(tags)),
       ready: () => time.runAs(owner, node.ready),
       close: () => time.runAs(owner, node.close),

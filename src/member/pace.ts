@@ -1,6 +1,8 @@
 /** The rate limit of broadcasts: 200 calls a second, and after a quiet second, as many at once. */
 const CALL_MS = 5;
 const BURST_MS = 1000;
+/** The most bytes of writes in one call, unless it has only one. */
+export const BROADCAST_BYTES = 64 * 1024;
 
 /** Users know these calls as extra turns. */
 export interface BroadcastCounter {

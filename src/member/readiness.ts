@@ -10,11 +10,14 @@ import type { Membership } from './membership/membership.ts';
 import type { Parts } from './parts.ts';
 import { createPeer, drawPeers, type Peer } from './peer.ts';
 import type { MemberSettings } from './settings.ts';
+import type { Store } from './store/store.ts';
 import type { NoteInit, Opened } from './wire/seal.ts';
 import type { Reply } from './wire/wire.ts';
 
 /** How long a call on entries waits, in milliseconds. It is long enough for a lone seed. */
 export const CALL_WAIT = MAX_LONE_WAIT + 2000;
+/** How long after a restart calls wait to hear of the owners of saved ephemeral entries, in milliseconds. */
+const OWNERS_WAIT = 2000;
 /** How many seeds one search calls, and how many neighbors. */
 const MAX_CALLS = 8;
 /** The usual time between two searches, and the longest that a check waits for one, in milliseconds. */
@@ -26,7 +29,8 @@ export interface Readiness {
   /** Resolves to why the member is not ready, or to null if it is. */
   check(): Promise<string | null>;
   /**
-   * Waits until the entries are meaningful, which they are at once in a member that was ready before its restart.
+   * Waits until the entries are meaningful, which they are at once in a member that was ready before its restart,
+   * unless it has yet to hear of the owners of some.
    *
    * @param deadline in milliseconds
    * @returns nothing if there is no need to wait. The promise rejects with `unavailable`
@@ -39,7 +43,7 @@ export interface Readiness {
 
 /** @param period in milliseconds */
 export function createReadiness(
-  { store, wire, identity, neighbors: { peers }, calls, stopping }: Parts,
+  { store, wire, repair, identity, neighbors: { peers }, calls, stopping }: Parts,
   { listSeeds }: Membership,
   period: number,
   settings: MemberSettings,
@@ -47,6 +51,7 @@ export function createReadiness(
   /** A wrong token gets these dropped, but their refusals must go on counting. */
   const savedMembers = settings.seeds.length > 0 ? [...peers] : [];
   const replies = new WeakMap<Peer, Pick<Finding, 'isAhead' | 'isReceiving'>>();
+  const answersAt = hasOtherOwners(store, settings.name) ? performance.now() + OWNERS_WAIT : 0;
   let problem: string | null = 'looking for a ready neighbor';
   /** Since when nothing has stood in the way, and how long that must last. */
   let quiet = identity.wasReady() ? { since: performance.now(), wait: LONG_WAIT } : null;
@@ -83,9 +88,9 @@ export function createReadiness(
     if (quiet !== null) quiet.since = performance.now();
   }
 
-  function noteReply({ peer, note, hasCaughtUp }: Reply): void {
+  function noteReply({ peer, note }: Reply): void {
     if (problem === null) return;
-    const isAhead = !hasCaughtUp && (note.hasEntries || !note.starting);
+    const isAhead = !repair.hasCaughtUp(note) && (note.hasEntries || !note.starting);
     replies.set(peer, { isAhead, isReceiving: note.receiving });
     if (isAhead) noteBacklog();
     else if (!note.starting) becomeReady();
@@ -130,7 +135,10 @@ export function createReadiness(
     return isDue ? search() : undefined;
   }
 
-  const mayAnswer = () => identity.wasReady() && identity.conflict() === null;
+  const mayAnswer = () =>
+    identity.wasReady() &&
+    identity.conflict() === null &&
+    (problem === null || performance.now() >= answersAt);
 
   async function wait(end: number): Promise<void> {
     while (!mayAnswer()) {
@@ -162,4 +170,8 @@ export function createReadiness(
       return { starting: true, hasEntries: store.hasEntries(), receiving: isReceiving };
     },
   };
+}
+
+function hasOtherOwners({ slots }: Store, name: string): boolean {
+  return slots.values().some(({ write: { owner } }) => owner !== '' && owner !== name);
 }

@@ -86,3 +86,9 @@ export function errorOf(call: Promise<unknown>): Promise<Error & { code?: unknow
 export function createStorage(...texts: string[]) {
   return { texts, load: () => texts.at(-1), save: (text: string): unknown => texts.push(text) };
 }
+
+/** For tests: a storage that appends. */
+export function createJournal() {
+  let text: string | undefined;
+  return { load: () => text, save: (all) => (text = all), append: (line) => (text += line) };
+}

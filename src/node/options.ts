@@ -1,5 +1,6 @@
 import type { MemberChange, MemberInfo } from '../member/membership/member-list.ts';
 import type { NodeStorage } from '../member/saved/saver.ts';
+import type { Batch, Delete, PutOptions } from '../member/store/requests.ts';
 import type { Measure, Strategy } from '../strategies/strategy.ts';
 import type { PeerTransport } from '../transport/transport.ts';
 
@@ -112,9 +113,9 @@ export interface NodeServiceOptions {
 }
 
 /**
- * A running node that your program can use directly. `put`, `delete`, `offer` and `gossip` resolve once the state is
+ * A running node that your program can use directly. `put`, `delete`, `write`, `offer` and `gossip` resolve once the state is
  * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries, tags and
- * statuses need a period. `put` and `delete` first wait up to 7 s for `ready`, and then reject likewise.
+ * statuses need a period. Writes of entries first wait up to 7 s for `ready`, and then reject likewise.
  */
 export interface EmbeddedNode {
   /** Answers calls in gRPC-web and Connect, and /healthz and /readyz. On Node and Deno, it also answers /metrics. */
@@ -132,11 +133,13 @@ export interface EmbeddedNode {
    */
   readonly ready: () => Promise<void>;
   /** Writes a text under a key. Rejects with `input` if either is too long, and with `failed` if the store is full. */
-  readonly put: (key: string, value: string) => Promise<void>;
+  readonly put: (key: string, value: string, options?: PutOptions) => Promise<void>;
   /** Returns the value that this node has for a key. */
   readonly get: (key: string) => string | undefined;
-  /** Deletes a key, whether or not this node has a value for it. */
-  readonly delete: (key: string) => Promise<void>;
+  /** Deletes a key, whether or not this node has a value for it. With `{ prefix }`, it deletes those that this node has. */
+  readonly delete: (key: string | Delete) => Promise<void>;
+  /** Applies many puts and deletes: on this node all or none, with one save. Other nodes may see a part first. */
+  readonly write: (batch: Batch) => Promise<void>;
   /** Returns a copy of the entries, or of those whose keys begin with a prefix, in the order of their keys. */
   readonly entries: (prefix?: string) => Map<string, string>;
   /** Returns the sorted names of the members that are alive or suspect. In a graph, those are this node and its neighbors. */

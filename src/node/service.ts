@@ -99,11 +99,12 @@ export async function createService(
     peerPort: listener.port,
     value: controller.node.value,
     ready: async () => controller.waitToRead(Infinity)?.catch(throwForProgram),
-    put: (key, value) => write((entries) => entries.put(key, value)),
+    put: (key, value, options) => write((entries) => entries.put(key, value, options)),
     delete: (key) => write((entries) => entries.delete(key)),
-    get: (key) => read((entries) => entries.find(key))?.write.value,
+    write: (batch) => write((entries) => entries.write(batch)),
+    get: (key) => read((entries) => entries.get(key))?.value,
     entries: (prefix = '') =>
-      read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),
+      read(({ list }) => new Map(list(prefix).map(({ key, value }) => [key, value]))),
     members() {
       if (settings.period === undefined)
         return [settings.name, ...controller.node.neighbors()].sort();

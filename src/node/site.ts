@@ -25,7 +25,7 @@ import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
 import { implementEntryService } from './entries/entry-service.ts';
 import { implementMemberService } from './members/member-service.ts';
-import { listMessageLimits } from './message-limits.ts';
+import { listMessageLimits, MAX_BATCH_BYTES } from './message-limits.ts';
 import type { OpenedNode } from './open-node.ts';
 import type { NodeSettings } from './settings.ts';
 import { configureNode } from './steps/configure.ts';
@@ -125,10 +125,16 @@ export function createNodeSite(
         options,
       );
       router.service(NewsService, implementNewsService(controller), guarded);
+      const batched = period === undefined ? {} : { readMaxBytes: MAX_BATCH_BYTES };
       const entries = implementEntryService(controller);
       router.service(EntryService, entries, { ...owned, ...STRICT_JSON });
       router.rpc(EntryService.method.delete, entries.delete, { ...guarded, ...STRICT_JSON });
       router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized, ...STRICT_JSON });
+      router.rpc(EntryService.method.write, entries.write, {
+        ...guarded,
+        ...batched,
+        ...STRICT_JSON,
+      });
       router.service(MemberService, implementMemberService(controller), {
         ...owned,
         ...STRICT_JSON,

@@ -36,6 +36,7 @@ const ROWS = {
         'v1.NewsService/OfferValue',
         'v1.EntryService/List',
         'v1.EntryService/Put',
+        'v1.EntryService/Write',
         'v1.MemberService/List',
         'v1.MemberService/SetTags',
       ],

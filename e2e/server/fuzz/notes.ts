@@ -2,7 +2,7 @@ import { createCipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { create, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { NoteSchema } from '../../../src/base/gen/gossip/v1/note_pb.ts';
-import { MEMBER_PREFIX } from '../../../src/member/store/store.ts';
+import { MEMBER_PREFIX } from '../../../src/member/store/write.ts';
 import { createSeal, NOTE_PROTOCOL, type NoteInit } from '../../../src/member/wire/seal.ts';
 import { EXCHANGE_PATH } from '../../../src/transport/http.ts';
 import { formatPeerMessage } from '../../../src/transport/tcp/messages.ts';
@@ -81,8 +81,27 @@ export function notesOf({ name, origin, port, peerPort, peer }: Receiver): fc.Ar
     { arbitrary: fc.string({ unit: 'binary', maxLength: 2 }), weight: 20 },
     fc.constantFrom('__proto__', 'x'.repeat(70_000)),
   );
+  const flag = fc.boolean();
+  const span = fc
+    .tuple(anyOrigin, count, count)
+    .map(([origin, ...ends]) => ({ origin, seq: Math.min(...ends), last: Math.max(...ends) }))
+    // A peer may delete what the owner has written, but not what the owner is yet to write.
+    .map((gap) => (gap.origin === origin ? { ...gap, last: 2 ** 52 } : gap));
+  const range = fc.record({
+    fromOrigin: anyOrigin,
+    fromSeq: count,
+    toOrigin: fc.oneof(anyOrigin, fc.constant(2 ** 53)),
+    toSeq: count,
+    sum: fc.nat(2),
+    values: flag,
+    sent: flag,
+  });
+  const lifetime = { ttlMs: count, doubtMs: count, owner: member, pinned: flag, replaced: span };
   const write = (key: fc.Arbitrary<string>, value: fc.Arbitrary<string | undefined>) =>
-    fc.record({ key, value, stamp: count, origin: anyOrigin, seq: count });
+    fc.record(
+      { key, value, stamp: count, origin: anyOrigin, seq: count, ...lifetime },
+      { requiredKeys: ['key', 'value', 'stamp', 'origin', 'seq'] },
+    );
   const entry = write(
     text.filter((key) => !key.startsWith(MEMBER_PREFIX)),
     fc.option(text, { nil: undefined }),
@@ -98,19 +117,31 @@ export function notesOf({ name, origin, port, peerPort, peer }: Receiver): fc.Ar
   });
   const uint32 = fc.oneof(fc.nat(12), fc.nat(2), fc.nat(2 ** 32 - 1));
   const check = fc.record({ name: member, id: uint32 });
-  const flag = fc.boolean();
+  const counts = fc.array(anyOrigin, { maxLength: 3 });
   const fields = {
     to: fc.constantFrom(name, name, '', 'other'),
     value: fc.integer(),
     hash: fc.double(),
     writes: fc.array(fc.oneof(entry, membership), { maxLength: 4 }),
-    heads: fc.array(fc.record({ origin: anyOrigin, seq: count }), { maxLength: 3 }),
+    heads: fc.array(fc.record({ origin: anyOrigin, seq: count, holes: counts }), { maxLength: 3 }),
+    gaps: fc.array(span, { maxLength: 2 }),
+    ranges: fc.array(range, { maxLength: 2 }),
+    floor: count,
+    gapSum: uint32,
+    valueSum: uint32,
+    doubtSum: uint32,
     leaving: flag,
     identities: fc.array(fc.oneof(fc.nat(2), fc.nat(2 ** 32 - 1)), { maxLength: 20, size: 'max' }),
     moving: flag,
     contact,
     compares: flag,
-    repair: fc.record({ origin: anyOrigin, after: count, maxBytes: fc.nat(), complete: flag }),
+    repair: fc.record({
+      origin: anyOrigin,
+      after: count,
+      maxBytes: fc.nat(),
+      complete: flag,
+      doubted: counts,
+    }),
     toSeed: flag,
     position: count,
     through: count,

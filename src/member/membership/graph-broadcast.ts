@@ -1,9 +1,8 @@
 /** In a graph, each node passes a new entry on to its other neighbors. Each call is tried once: anti-entropy repairs the rest. */
-import { createPace } from '../pace.ts';
+import { BROADCAST_BYTES, createPace } from '../pace.ts';
 import type { Parts } from '../parts.ts';
 import type { Peer } from '../peer.ts';
-import { FIRST_PAGE_BYTES } from '../repair.ts';
-import { isEntry } from '../store/entries.ts';
+import { isEntry, toSent } from '../store/write.ts';
 import type { Opened } from '../wire/seal.ts';
 
 export interface GraphBroadcast {
@@ -30,8 +29,8 @@ export function createGraphBroadcast({
     if (!store.hasEntries(position) || calls.isOpen(peer)) return false;
     const { writes, through } = store.read(
       position,
-      FIRST_PAGE_BYTES,
-      (slot) => isEntry(slot) && slot.source?.name !== peer.name,
+      BROADCAST_BYTES,
+      (slot) => isEntry(slot) && slot.source?.name !== peer.name && toSent(slot),
     );
     covered.set(peer, store.position());
     if (writes.length === 0) return false;

@@ -7,7 +7,7 @@ import { MAX_MEMBERS } from './membership.ts';
 import { checkTags, type Profile, type Tags, toProfile } from './profile.ts';
 
 /** How long members that have failed or left stay in the list, in milliseconds. */
-const RETENTION_MS = 24 * 3_600_000;
+export const RETENTION_MS = 24 * 3_600_000;
 
 /** A suspect still counts as a member: this node waits for its answer, but has not given up. */
 export type MemberStatus = 'alive' | 'suspect' | 'failed' | 'left';

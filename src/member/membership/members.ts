@@ -7,6 +7,7 @@
 import { locate } from '../../transport/names.ts';
 import type { Parts } from '../parts.ts';
 import type { MemberSettings } from '../settings.ts';
+import { isLapse } from '../store/write.ts';
 import type { NoteInit, Opened } from '../wire/seal.ts';
 import { createDetector } from './detector.ts';
 import { createLinks } from './links.ts';
@@ -36,7 +37,7 @@ export function createMembers(
   resolveSeed: ResolveSeed,
   settings: MemberSettings,
 ): Membership {
-  const { store, wire, neighbors, calls, list, stopping } = parts;
+  const { store, wire, repair, neighbors, calls, list, stopping } = parts;
   const { name } = settings;
   const ring = createRing(toRingMember({ name, address: null }, list.self().zone));
   const roster = createRoster(parts, ring, settings);
@@ -56,10 +57,11 @@ export function createMembers(
   }
 
   wire.onReply((reply) => {
-    read(reply, reply.hasCaughtUp);
+    const hasCaughtUp = repair.hasCaughtUp(reply.note);
+    read(reply, hasCaughtUp);
     if (reply.note.unreached) wire.connections?.advertiseAsSeenBy(locate(reply.peer));
     // A new node first catches up, or all members would send it the same writes.
-    if (own.isAnnounced() || reply.hasCaughtUp) own.announce(roster.find(reply.sender.name));
+    if (own.isAnnounced() || hasCaughtUp) own.announce(roster.find(reply.sender.name));
   });
   const detector = createDetector(parts, ring, roster, verdicts);
   // Witnesses cannot call back an observer whose record they lack.
@@ -91,8 +93,10 @@ export function createMembers(
   }
 
   wire.addFields(() => ({ unsure: roster.unheard.size > 0 }));
-  store.subscribe(({ write }) => {
-    if (write.origin === wire.origin && findSubject(write) !== name) relay.publish(write);
+  store.subscribe((slot, replaced) => {
+    const { write } = slot;
+    const isOwn = write.origin === wire.origin && !isLapse(slot, replaced);
+    if (isOwn && findSubject(write) !== name) relay.publish(write);
   });
   roster.onChange((member) => {
     if (!ring.has(member)) eagerUntil = turn + EAGER_TURNS;

@@ -2,9 +2,9 @@
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Parts } from '../parts.ts';
 import type { MemberSettings } from '../settings.ts';
-import { MEMBER_PREFIX } from '../store/store.ts';
+import { isLapse, MEMBER_PREFIX } from '../store/write.ts';
 import { MAX_MEMBERS } from './membership.ts';
-import { findWrite, formatRecord, isVerdict, parseRecord } from './record.ts';
+import { formatRecord, isVerdict, parseRecord } from './record.ts';
 import type { Relay } from './relay.ts';
 import type { Ring, RingMember } from './ring.ts';
 
@@ -35,8 +35,7 @@ export function createOwnRecord(
   let rival: number | undefined;
 
   function write(value?: string, sponsor?: RingMember): void {
-    store.write(key, value);
-    relay.publish(findWrite(store, name), sponsor);
+    relay.publish(store.write(key, value), sponsor);
   }
 
   function announce(sponsor?: RingMember): void {
@@ -71,8 +70,9 @@ export function createOwnRecord(
     announced = undefined;
   }
 
-  store.subscribe(({ write }) => {
-    if (write.key !== key || write.origin === wire.origin) return;
+  store.subscribe((slot, replaced) => {
+    const { write } = slot;
+    if (write.key !== key || (write.origin === wire.origin && !isLapse(slot, replaced))) return;
     expire();
     if (write.value !== undefined && !isVerdict(write)) noteRival(write);
   });

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { TOKEN, withNetwork } from '../network.fixture.ts';
-import { MEMBER_PREFIX } from '../store/store.ts';
+import { MEMBER_PREFIX } from '../store/write.ts';
 import { createSeal } from '../wire/seal.ts';
 import { startMember, startMembers, statusOf, timeUntil } from './cluster.fixture.ts';
 

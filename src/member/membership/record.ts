@@ -2,7 +2,8 @@
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { toRecord, tryParseJson } from '../../base/schema/record.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
-import { isEntryKey, MEMBER_PREFIX, type Store } from '../store/store.ts';
+import type { Store } from '../store/store.ts';
+import { isEntryKey, MEMBER_PREFIX } from '../store/write.ts';
 import { type Profile, toProfile } from './profile.ts';
 
 /** Begins a verdict. */

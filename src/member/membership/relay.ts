@@ -1,8 +1,8 @@
 /** Passes writes down the tree of the ring. Each branch has one open hand-over, and the writes that add up go together. */
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
-import { createPace } from '../pace.ts';
+import { BROADCAST_BYTES, createPace } from '../pace.ts';
 import type { Parts } from '../parts.ts';
-import { FIRST_PAGE_BYTES } from '../repair.ts';
+import { measureSent, toSent } from '../store/write.ts';
 import { findSubject } from './record.ts';
 import { type Branch, DEPTH, type Ring, type RingMember } from './ring.ts';
 
@@ -43,6 +43,9 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     queue.branch = branch;
     queues.set(branch.id, queue);
     for (const write of writes) queue.writes.set(write.key, write);
+    // Keys may come and go faster than a branch takes them.
+    if (queue.writes.size <= 2 * store.slots.size) return;
+    for (const key of queue.writes.keys()) if (!store.slots.has(key)) queue.writes.delete(key);
   }
 
   function distribute(): void {
@@ -62,12 +65,12 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     const page: Write[] = [];
     let bytes = 0;
     for (const [key, write] of writes) {
-      const slot = store.slots.get(key)!;
+      const slot = store.slots.get(key);
       // A write that has replaced it travels on its own.
-      if (slot.write === write) {
-        bytes += slot.bytes;
-        if (bytes > FIRST_PAGE_BYTES && page.length > 0) break;
-        page.push(write);
+      if (slot?.write === write) {
+        bytes += measureSent(slot);
+        if (bytes > BROADCAST_BYTES && page.length > 0) break;
+        page.push(toSent(slot));
       }
       writes.delete(key);
     }
@@ -128,8 +131,8 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
   function pass(writes: readonly Write[], depth: number): void {
     if (depth === DEPTH.none || depth >= DEPTH.member) return;
     for (const { key, origin, seq } of writes) {
-      const kept = store.slots.get(key)!.write;
-      if (kept.origin !== origin || kept.seq !== seq || (passed.get(kept) ?? Infinity) <= depth)
+      const kept = store.slots.get(key)?.write;
+      if (kept?.origin !== origin || kept.seq !== seq || (passed.get(kept) ?? Infinity) <= depth)
         continue;
       passed.set(kept, depth);
       if (!pending.has(depth)) pending.set(depth, []);

@@ -9,6 +9,7 @@ import { isName } from '../../base/schema/index.ts';
 import { locate } from '../../transport/names.ts';
 import type { Parts } from '../parts.ts';
 import type { MemberSettings } from '../settings.ts';
+import { isLapse } from '../store/write.ts';
 import type { Opened } from '../wire/seal.ts';
 import { isPresent, type MemberList } from './member-list.ts';
 import { findSubject, findWrite, isVerdict, type MemberRecord, parseRecord } from './record.ts';
@@ -101,6 +102,15 @@ export function createRoster({ store, list }: Parts, ring: Ring, settings: Membe
     }
   }
 
+  /** The address of one that had failed may still be called, so the listeners hear nothing of that. */
+  function forget(name?: string): void {
+    const member = members.get(name!);
+    if (member === undefined) return;
+    if (ring.has(member) || unheard.has(member)) move(member, 'away');
+    members.delete(member.name);
+    list.remove(member.name);
+  }
+
   function isolate(): void {
     settings.log('no member answers', { members: ring.members.length - 1 });
     isIsolated = true;
@@ -114,7 +124,10 @@ export function createRoster({ store, list }: Parts, ring: Ring, settings: Membe
 
   for (const { write } of store.slots.values()) apply(write, (former) => saved.add(former));
   fresh.clear();
-  store.subscribe(({ write }) => apply(write, (former) => showFormer(list, former)));
+  store.subscribe((slot, replaced) => {
+    if (isLapse(slot, replaced)) forget(findSubject(slot.write));
+    else apply(slot.write, (former) => showFormer(list, former));
+  });
   return {
     unheard,
     hear,
@@ -140,7 +153,7 @@ export function createRoster({ store, list }: Parts, ring: Ring, settings: Membe
       if (!hasCaughtUp) return;
       if (!note.unsure) for (const member of unheard.keys()) hear(member);
       for (const write of saved)
-        if (store.slots.get(write.key)!.write === write) showFormer(list, write);
+        if (store.slots.get(write.key)?.write === write) showFormer(list, write);
       saved.clear();
     },
   };

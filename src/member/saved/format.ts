@@ -2,7 +2,7 @@
  * The text that a node saves. Every later release must read it: see testing/data/saved-nodes.
  *
  * Each line is a JSON object. The first is the whole state: the entries, the cluster, and the fields of the member's
- * owner. Each further one has the `writes` that a later save has appended, and the fields that it has replaced.
+ * owner. Each further one has the writes and gaps that a later save has appended, and the fields that it has replaced.
  *
  * The last field of a line, `sum`, is the beginning of the SHA-256 of the previous line's sum and the JSON of its other
  * fields. So a line that is changed, moved or missing shows, unless it is missing at the end.
@@ -10,23 +10,22 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as z from 'zod';
 import { type GossipError, inputError } from '../../base/errors/index.ts';
-import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Log } from '../../base/log.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { toRecord, tryParseJson } from '../../base/schema/record.ts';
+import { CHANGES, ENTRIES, joinLines, migrateEntries } from './entries.ts';
 
-/** Version 2 adds `entries`, version 3 further lines that only list writes, and version 4 `cluster` and the sums. */
-const VERSION = 4;
+/**
+ * Version 2 adds `entries`, version 3 further lines that only list writes, version 4 `cluster` and the sums, and version 5
+ * gaps and the details of writes.
+ */
+const VERSION = 5;
 const SUM_BYTES = 8;
 /** Matches a first line whose JSON is damaged. */
-const CHECKED_LINE = /^\{"version":4,|,"sum":"\w+"\}\r?$/;
+const CHECKED_LINE = /^\{"version":[45],|,"sum":"\w+"\}\r?$/;
 /** All clusters from before version 4 have this one. */
 const FIRST_IDENTITY = 0;
-const count = z.int().min(0);
 
-/** Each write is its key, value, stamp, origin and seq, and each head its origin and seq, as in note.proto. */
-const WRITES = z.array(z.tuple([z.string(), z.string().nullable(), count, count, count]));
-const ENTRIES = z.object({ writes: WRITES, heads: z.array(z.tuple([count, count])) });
 const CLUSTER = z.object({
   identities: z.array(z.uint32()),
   /** Absent if they are unknown. */
@@ -35,12 +34,11 @@ const CLUSTER = z.object({
 });
 
 const SAVED = z.object({
-  version: z.literal([1, 2, 3, VERSION]),
+  version: z.literal([1, 2, 3, 4, VERSION]),
   entries: ENTRIES.optional(),
   cluster: CLUSTER.optional(),
 });
 
-export type SavedEntries = z.output<typeof ENTRIES>;
 export type SavedCluster = z.output<typeof CLUSTER>;
 
 export interface SavedMember extends Omit<z.output<typeof SAVED>, 'version'> {
@@ -54,24 +52,14 @@ export interface Line {
   readonly sum: string;
 }
 
-export function toSavedWrites(writes: readonly Write[]): SavedEntries['writes'] {
-  return writes.map(({ key, value, stamp, origin, seq }) => [
-    key,
-    value ?? null,
-    stamp,
-    origin,
-    seq,
-  ]);
-}
-
 /** Returns the first line. */
 export function formatState(owner: object, { cluster, entries }: SavedMember): Line {
   return formatLine({ version: VERSION, ...owner, cluster, entries }, '');
 }
 
 /** Returns the line after the one with this sum. */
-export function formatChanges(fields: object, writes: readonly Write[], sum: string): Line {
-  return formatLine({ ...fields, writes: toSavedWrites(writes) }, sum);
+export function formatChanges(fields: object, changes: z.input<typeof CHANGES>, sum: string): Line {
+  return formatLine({ ...fields, ...changes }, sum);
 }
 
 function formatLine(fields: object, previous: string): Line {
@@ -109,7 +97,7 @@ export function parseSaved<Owner>(
     throw inputError(
       `${place} holds a state of version ${version}, but this release reads only versions up to ${VERSION}: update Gossip`,
     );
-  const isChecked = version === VERSION || sum !== undefined;
+  const isChecked = version === 4 || version === VERSION || sum !== undefined;
   if (!isChecked && !SAVED.shape.version.safeParse(version).success) return null;
 
   // A line that lacks only its line break may have been acknowledged, and then saved by an editor.
@@ -119,8 +107,8 @@ export function parseSaved<Owner>(
   const [state, ...further] = lines.map((line) =>
     Array.isArray(line) ? { writes: line } : toRecord(line),
   );
-  const appended = further.flatMap(({ writes }, index) => {
-    const { data } = WRITES.safeParse(writes);
+  const appended = further.map((line, index) => {
+    const { data } = CHANGES.safeParse(line);
     if (data === undefined) throw createDamageError(index + 2, place);
     return data;
   });
@@ -132,12 +120,13 @@ export function parseSaved<Owner>(
     log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`, {
       characters: texts.at(-1)!.length,
     });
-  const writes = saved.entries.writes.concat(appended);
+  const entries = joinLines(saved.entries, appended);
+  const isCurrent = version === VERSION;
   return {
     ...saved,
-    entries: { ...saved.entries, writes },
-    cluster: saved.cluster ?? { identities: [FIRST_IDENTITY], wasReady: writes.length > 0 },
-    sum: isTorn || text.endsWith('}\n') ? lastSum : undefined,
+    entries: isCurrent ? entries : migrateEntries(entries),
+    cluster: saved.cluster ?? { identities: [FIRST_IDENTITY], wasReady: entries.writes.length > 0 },
+    sum: isCurrent && (isTorn || text.endsWith('}\n')) ? lastSum : undefined,
   };
 }
 

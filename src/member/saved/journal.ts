@@ -2,7 +2,10 @@
 import { CallError } from '../../server/call-error.ts';
 import type { Identity } from '../identity.ts';
 import type { MemberSettings, Payload } from '../settings.ts';
+import { createSpans } from '../store/spans.ts';
 import type { Store } from '../store/store.ts';
+import { toSent } from '../store/write.ts';
+import { toSavedGap, toSavedWrite } from './entries.ts';
 import { formatChanges, formatState, type Line, type SavedMember } from './format.ts';
 import { createSaver, isDiskFull, type Medium, type Saver } from './saver.ts';
 
@@ -36,6 +39,9 @@ interface JournalParts {
 interface End {
   readonly sum: string;
   readonly position: number;
+  readonly floor: number;
+  /** When its last line was made, as a time of `performance.now()`. */
+  readonly time: number;
   /** Stands for the fields beside the entries. */
   readonly fields: string;
 }
@@ -47,9 +53,10 @@ export function createJournal(
   { isStateFileDefault, log }: MemberSettings,
 ): Journal {
   /** Null if no line may be appended. */
-  let end: End | null = saved?.sum
-    ? { sum: saved.sum, position: store.position(), fields: '' }
-    : null;
+  let end = saved?.sum ? describeEnd(saved.sum, '') : null;
+  /** The gaps that no line has yet. */
+  let gaps = createSpans();
+  let gapCount = 0;
   /** How many characters may be appended before the text is replaced. The first save replaces it. */
   let room = 0;
   let savedPosition = store.position();
@@ -58,14 +65,26 @@ export function createJournal(
 
   const describeFields = () => `${payload?.value()} ${identity.revision()}`;
 
+  function describeEnd(sum: string, fields: string): End {
+    return {
+      sum,
+      position: store.position(),
+      floor: store.floor(),
+      time: performance.now(),
+      fields,
+    };
+  }
+
   async function commit(line: Line, send: (text: string) => unknown): Promise<void> {
-    const next = { sum: line.sum, position: store.position(), fields: describeFields() };
-    const before = end;
+    const next = describeEnd(line.sum, describeFields());
+    const before = { end, gaps };
     end = null;
+    gaps = createSpans();
     try {
       await send(line.text);
     } catch (error) {
-      if (medium.cutsBack) end = before;
+      if (medium.cutsBack) end = before.end;
+      before.gaps.list().forEach(gaps.add);
       throw error;
     }
     end = next;
@@ -82,12 +101,19 @@ export function createJournal(
     room = Math.max(line.text.length, MIN_APPENDED);
   }
 
-  const listWrites = ({ position }: End) => store.read(position, Infinity, () => true).writes;
+  const listWrites = ({ position }: End) => store.read(position, Infinity, toSent).writes;
 
   async function append(after: End): Promise<void> {
     const changed =
       after.fields === describeFields() ? {} : { ...readOwner(), cluster: identity.snapshot() };
-    const line = formatChanges(changed, listWrites(after), after.sum);
+    const added = gaps.list();
+    const changes = {
+      writes: listWrites(after).map(toSavedWrite),
+      gaps: added.length > 0 ? added.map(toSavedGap) : undefined,
+      floor: store.floor() > after.floor ? store.floor() : undefined,
+      ranMs: Math.floor(performance.now() - after.time),
+    };
+    const line = formatChanges(changed, changes, after.sum);
     await commit(line, (text) => medium.append!(text));
     room -= line.text.length;
   }
@@ -107,13 +133,18 @@ export function createJournal(
     }
   }
 
-  const saver = createSaver(write, () => `${store.position()} ${describeFields()}`, isCurrent, log);
+  const describeRevision = () => `${store.position()} ${gapCount} ${describeFields()}`;
+  const saver = createSaver(write, describeRevision, isCurrent, log);
   const isNeeded = () => !isDeferred || store.hasEntries();
 
   async function saveFirst(): Promise<void> {
     if (!(await saver.save())) throw new CallError(saver.findProblem()!, 'Unavailable');
   }
 
+  store.onGap((gap) => {
+    gaps.add(gap);
+    gapCount++;
+  });
   return {
     save: () => (isNeeded() ? saver.save() : Promise.resolve(true)),
     findProblem: () => (isNeeded() ? saver.findProblem() : null),

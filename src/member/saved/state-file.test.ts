@@ -26,10 +26,12 @@ import {
 } from '../../node/cluster.fixture.ts';
 import { createService, WEB_PLATFORM } from '../../node/service.ts';
 import { createMemoryTransport } from '../../transport/memory.ts';
+import { withNetwork } from '../network.fixture.ts';
 import { openStateFile } from './state-file.ts';
 
 const VERSION_3 = 'testing/data/saved-nodes/version-3.jsonl';
 const VERSION_4 = 'testing/data/saved-nodes/version-4.jsonl';
+const VERSION_5 = 'testing/data/saved-nodes/version-5.jsonl';
 
 /** `restart` opens the file as after a crash. */
 function testFile(title, body) {
@@ -65,7 +67,7 @@ testFile('a write adds a line, and the file stays small', async ({ restart, stat
   await a.put('k', 'v');
   assert.match(
     readFileSync(stateFile, 'utf8').replace(before, ''),
-    /^\{"writes":\[\["k","v",[\d,]+\]\],"sum":"\w+"\}\n$/,
+    /^\{"writes":\[\["k","v",[\d,]+\]\],"ranMs":\d+,"sum":"\w+"\}\n$/,
   );
   for (let count = 0; count < 20; count++) {
     await a.put('k', `${count}${LARGEST}`.slice(0, 30_000));
@@ -115,6 +117,22 @@ testFile('version 4 opens with its members and its cluster', async ({ restart, s
     identities.exec(readFileSync(VERSION_4, 'utf8'))[0],
   );
 });
+
+test('version 5 opens with its lifetimes, its gaps and its floor', () =>
+  withNetwork(async (network) => {
+    const text = readFileSync(VERSION_5, 'utf8');
+    const start = (name, state, skew) =>
+      network.start(name, { join: ['b'], storage: createStorage(state), skew });
+    const a = await start('a', text, 3 * 3_600_000);
+    assert.equal(listEntries(a), { color: 'green 🙂', week: 'v' });
+    // It is from before the deletes, and a clock far ahead has made one of them.
+    const b = await start('b', readFileSync(VERSION_5.replace('5', '5-backup'), 'utf8'));
+    assert.is(b.get('gone'), 'v');
+    await a.put('ahead', 'again');
+    await network.pass(5000);
+    for (const node of [a, b])
+      assert.equal(listEntries(node), { ahead: 'again', color: 'green 🙂', week: 'v' });
+  }));
 
 testFile('any changed bit stops the start, and names its line', async ({ restart, stateFile }) => {
   const bytes = readFileSync(VERSION_4);

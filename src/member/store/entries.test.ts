@@ -1,6 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { callJson, errorOf, LARGEST, testCluster } from '../../node/cluster.fixture.ts';
+import {
+  callJson,
+  createStorage,
+  errorOf,
+  LARGEST,
+  testCluster,
+} from '../../node/cluster.fixture.ts';
 import { until } from '../../server/within.fixture.ts';
 
 const YEAR_MS = 365 * 24 * 3_600_000;
@@ -113,6 +119,67 @@ testCluster('a full store refuses only local writes that grow it', async ({ embe
   await a.put('0', LARGEST.toUpperCase());
   for (const key of ['unknown', 'x', 'y', 'z']) await a.delete(key);
   await a.put('small', '');
+});
+
+testCluster('refuses an invalid lifetime', async ({ embed }) => {
+  const a = await embed('a');
+  for (const [options, problem] of [
+    ...['30', '0s', '-1s', '', '1d', '87601h', '0.1ms'].map((ttl) => [{ ttl }, `ttl is "${ttl}"`]),
+    [{ ttl: 30 }, 'ttl is no string'],
+    [{ ttlMs: 30 }, 'unknown field "ttlMs"'],
+    [{ ephemeral: 'false' }, 'ephemeral is no boolean'],
+    ['30s', 'options is no object'],
+    [new Map([['ttl', '30s']]), 'options is no object'],
+  ]) {
+    const error = await errorOf(a.put('k', 'v', options));
+    assert.match(error.message, problem);
+    assert.is(error.code, 'input');
+  }
+  assert.is(a.entries().size, 0);
+});
+
+testCluster('a batch applies whole with one save, or not at all', async ({ embed }) => {
+  const storage = createStorage();
+  const changes = [];
+  const a = await embed('a', { storage, onEntry: (...change) => changes.push(change.join()) });
+  const toPuts = (keys, value = 'v') => keys.map((key) => ({ key, value }));
+  await a.write({ puts: toPuts(['p/1', 'p/2', 'q']) });
+  const tooMuch = toPuts(
+    Array.from({ length: 256 }, (_, key) => `${key}`),
+    LARGEST,
+  );
+  for (const [batch, problem] of [
+    [{ puts: toPuts(['new', '']) }, 'puts[1].key is missing'],
+    [{ puts: [{ key: 'k', value: 'v', tll: '1s' }] }, 'puts[0] has the unknown field "tll"'],
+    [{ deletes: [{ key: 'q' }, {}] }, 'deletes[1].key is missing'],
+    [{ deletes: ['q'] }, 'deletes[0] is no object'],
+    [{ puts: tooMuch }, 'more than 16,777,216 bytes'],
+    [{ deletes: Array(10_001).fill({ key: 'q' }) }, 'has 10,001 changes'],
+    [{ put: [] }, 'unknown field "put"'],
+  ])
+    assert.match((await errorOf(a.write({ deletes: [{ key: 'q' }], ...batch }))).message, problem);
+  await a.write({ puts: toPuts(['p/2', 'p/3'], 'new'), deletes: [{ prefix: 'p/' }] });
+  assert.equal(changes.slice(3), ['p/1,', 'p/2,new', 'p/3,new']);
+  assert.is(storage.texts.length, 2);
+});
+
+testCluster('deletes by a prefix only if that is unambiguous', async ({ embed }) => {
+  const a = await embed('a');
+  for (const key of ['p', 'p/1', 'p/2', 'q']) await a.put(key, 'v');
+  for (const [request, problem] of [
+    [{ prefix: 'p/', key: 'q' }, 'key cannot be combined with prefix'],
+    [{ prefix: '', key: 'q' }, 'key cannot be combined with prefix'],
+    [{ all: true, key: 'q' }, 'key cannot be combined with all'],
+    [{ prefix: '' }, 'set all to true'],
+    [{ all: 'false' }, 'set all to true'],
+    [{ prefix: undefined }, 'key is missing'],
+    [undefined, 'key is missing'],
+  ])
+    assert.match((await errorOf(a.delete(request))).message, problem);
+  await a.delete({ prefix: 'p/' });
+  assert.equal([...a.entries().keys()], ['p', 'q']);
+  await a.delete({ prefix: '', all: true });
+  assert.is(a.entries().size, 0);
 });
 
 testCluster('a write needs an open node that has a period', async ({ embed }) => {

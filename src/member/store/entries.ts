@@ -1,116 +1,120 @@
-/** The part of the store that users read and write, with its limits. */
-
+/** The part of the store that users read and write, with its limit. */
 import { runCallback } from '../../base/log.ts';
-import { countBytes, formatCount } from '../../base/text/index.ts';
+import { isRecord } from '../../base/schema/record.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { CallError, throwIfStopping } from '../../server/call-error.ts';
 import type { MemberSettings } from '../settings.ts';
-import { isEntryKey, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
+import type { Owners } from './owners.ts';
+import {
+  type Batch,
+  checkBatch,
+  checkDelete,
+  checkFields,
+  checkKey,
+  checkPut,
+  type Delete,
+  type Put,
+  type PutOptions,
+} from './requests.ts';
+import type { Lifetime, Store } from './store.ts';
+import { createView, type View } from './view.ts';
+import { measureWrite, type Slot } from './write.ts';
 
-const MAX_KEY_BYTES = 1024;
-const MAX_VALUE_BYTES = 64 * 1024;
-/** The size of all entries at which a node refuses to grow them. A storage without `append` gets them all for each write. */
+/** The size of all values at which a node refuses to grow them. A storage without `append` gets them all for each write. */
 export const MAX_STORE_BYTES = 16 * 1024 * 1024;
 
-/** Methods throw `CallError`s. A member that is stopping refuses writes. */
-export interface Entries {
-  put(key: string, value: string): void;
-  delete(key: string): void;
+/** What a call will write under each key. A delete has no value. */
+type Plan = Map<string, { readonly value?: string; readonly lifetime?: Lifetime }>;
+
+/** Methods throw `CallError`s, and then have changed nothing. A member that is stopping refuses writes. */
+export interface Entries extends Pick<View, 'get' | 'list' | 'watch'> {
+  put(key: string, value: string, options?: PutOptions): void;
+  delete(key: string | Delete): void;
+  write(batch: Batch): void;
   /** Returns the winning write of a key, which may be a delete. */
   find(key: string): Slot | undefined;
-  /** Yields the entries whose keys begin with a prefix and come after a key, in their order. Write nothing meanwhile. */
-  list(prefix: string, after?: string): IteratorObject<Slot>;
-  /** Calls a listener for each change, until the returned function is called. It must neither write nor throw. */
-  watch(listener: (slot: Slot) => void): () => void;
   /** `bytes` is what counts toward the limit. */
-  readonly counts: Readonly<Record<'values' | 'tombstones' | 'bytes', number>>;
-}
-
-export function isEntry({ write }: Slot): boolean {
-  return isEntryKey(write.key);
+  count(): Record<'values' | 'tombstones' | 'bytes', number>;
 }
 
 export function createEntries(
   store: Store,
+  owners: Owners,
   stopping: AbortSignal,
-  { onEntry, log }: MemberSettings,
+  { name, seeds, onEntry, nameOption, log }: MemberSettings,
 ): Entries {
-  const counts = { values: 0, tombstones: 0, bytes: 0 };
-  const listeners = new Set<(slot: Slot) => void>();
-  let sortedKeys: string[] | null = null;
+  const view = createView(store, owners);
 
-  function tally(slot: Slot, step: 1 | -1): void {
-    counts.bytes += step * slot.bytes;
-    if (isEntry(slot)) counts[slot.write.value === undefined ? 'tombstones' : 'values'] += step;
+  function planPut(plan: Plan, put: Put, path = ''): void {
+    const ttlMs = checkPut(put, path);
+    if (put.ephemeral && seeds.length === 0)
+      throw new CallError(
+        `${path}ephemeral needs a common list of members, which a graph does not have: give a ttl instead and renew it, or start the nodes with ${nameOption('join')}`,
+        'FailedPrecondition',
+      );
+    plan.set(put.key, { value: put.value, lifetime: { ttlMs, owner: put.ephemeral ? name : '' } });
   }
 
-  for (const slot of store.slots.values()) tally(slot, 1);
-  if (onEntry !== undefined)
-    listeners.add(({ write }) =>
-      runCallback('onEntry', () => onEntry(write.key, write.value), log),
-    );
-  store.subscribe((slot, replaced) => {
-    tally(slot, 1);
-    if (replaced === undefined) sortedKeys = null;
-    else tally(replaced, -1);
-    if (isEntry(slot)) for (const listener of listeners) listener(slot);
-  });
+  function planDelete(plan: Plan, request: Delete, path = ''): void {
+    const prefix = checkDelete(request, path);
+    for (const key of prefix === undefined ? [request.key!] : view.listHeld(prefix))
+      plan.set(key, {});
+  }
 
+  function checkRoom(plan: Plan): void {
+    let growth = 0;
+    for (const [key, { value }] of plan) {
+      const old = store.slots.get(key);
+      if (old?.write.value !== undefined) growth -= old.bytes;
+      if (value !== undefined) growth += measureWrite(key, value);
+    }
+    if (growth <= 0 || store.counts.bytes + growth <= MAX_STORE_BYTES) return;
+    const hidden = view.countHidden();
+    const advice =
+      hidden > 0
+        ? `. That counts ${formatCount(hidden, 'hidden entry', 'hidden entries')}, as of a failed member, which a delete by prefix also removes`
+        : '';
+    throw new CallError(
+      `the entries would take more than ${formatCount(MAX_STORE_BYTES, 'byte')}: delete or shorten values${advice}`,
+      'ResourceExhausted',
+    );
+  }
+
+  function apply(fill: (plan: Plan) => void): void {
+    throwIfStopping(stopping);
+    const plan: Plan = new Map();
+    fill(plan);
+    checkRoom(plan);
+    for (const [key, { value, lifetime }] of plan) store.write(key, value, lifetime);
+  }
+
+  if (onEntry !== undefined)
+    view.watch(({ key, value }) => runCallback('onEntry', () => onEntry(key, value), log));
   return {
-    counts,
-    put(key, value) {
-      throwIfStopping(stopping);
+    list: view.list,
+    watch: view.watch,
+    count: () => ({ values: view.size(), ...store.counts }),
+    put: (key, value, options = {}) =>
+      apply((plan) => {
+        checkFields('options', options, ['ttl', 'ephemeral']);
+        planPut(plan, { ...options, key, value });
+      }),
+    delete: (key) => apply((plan) => planDelete(plan, isRecord(key) ? key : { key })),
+    write: (batch) =>
+      apply((plan) => {
+        checkBatch(batch);
+        for (const [index, request] of batch.deletes?.entries() ?? [])
+          planDelete(plan, request, `deletes[${index}].`);
+        for (const [index, put] of batch.puts?.entries() ?? [])
+          planPut(plan, put, `puts[${index}].`);
+      }),
+    get(key) {
       checkKey(key);
-      checkText('value', value, MAX_VALUE_BYTES);
-      const growth = measureWrite(key, value) - (store.slots.get(key)?.bytes ?? 0);
-      if (growth > 0 && counts.bytes + growth > MAX_STORE_BYTES)
-        throw new CallError(
-          `the entries would take more than ${formatCount(MAX_STORE_BYTES, 'byte')}: delete or shorten values, or see "Reclaim a full store" in the guide to entries`,
-          'ResourceExhausted',
-        );
-      store.write(key, value);
-    },
-    delete(key) {
-      throwIfStopping(stopping);
-      checkKey(key);
-      store.write(key);
+      return view.get(key);
     },
     find(key) {
       checkKey(key);
       return store.slots.get(key);
     },
-    *list(prefix, after = '') {
-      sortedKeys ??= [...store.slots.keys()].sort();
-      for (const key of sortedKeys) {
-        if (key <= after || !key.startsWith(prefix)) continue;
-        const slot = store.slots.get(key)!;
-        if (isEntry(slot) && slot.write.value !== undefined) yield slot;
-      }
-    },
-    watch(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
   };
-}
-
-function checkKey(key: string): void {
-  checkText('key', key, MAX_KEY_BYTES);
-  if (key === '') throw invalid('key is missing or empty: give one, such as "color"');
-  if (key.includes(MEMBER_PREFIX)) throw invalid('key has the character U+0000: remove it');
-}
-
-function checkText(field: string, text: unknown, maxBytes: number): void {
-  if (typeof text !== 'string')
-    throw invalid(`${field} is ${text === undefined ? 'missing' : 'no string'}: give a text`);
-  // UTF-8 cannot carry it, so other nodes would hold another text.
-  if (!text.isWellFormed()) throw invalid(`${field} has a lone surrogate: give valid Unicode`);
-  const bytes = countBytes(text);
-  if (bytes > maxBytes)
-    throw invalid(
-      `${field} has ${formatCount(bytes, 'byte')}: shorten it to ${formatCount(maxBytes, 'byte')}`,
-    );
-}
-
-function invalid(message: string): CallError {
-  return new CallError(message, 'InvalidArgument');
 }

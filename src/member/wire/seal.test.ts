@@ -31,7 +31,7 @@ test('a request has the format that note.proto describes', () => {
     cipher.setAAD(Buffer.from('\0b'));
     cipher.setAuthTag(bytes.subarray(-16));
     const plain = Buffer.concat([cipher.update(bytes.subarray(18, -16)), cipher.final()]);
-    assert.equal([...plain.subarray(0, 2)], [0, 1]);
+    assert.equal([...plain.subarray(0, 2)], [0, 2]);
     assert.is(fromBinary(NoteSchema, plain.subarray(2)).writes[0].value, 'v');
   }
 });
@@ -70,13 +70,14 @@ function sealText(text, request) {
 
 for (const [protocol, preamble] of [
   [0, []],
-  [2, [0, 2]],
+  [1, [0, 1]],
+  [3, [0, 3]],
 ]) {
   testCluster(`protocol ${protocol} is refused by name, in both directions`, async (cluster) => {
     const text = Buffer.of(...preamble, ...toBinary(NoteSchema, create(NoteSchema, NOTE)));
     const exchange = async (_, request) => ({ kind: 'reply', message: sealText(text, request) });
     const a = await cluster.embed('a', { transport: { ...createMemoryTransport(), exchange } });
-    const mismatch = `it speaks protocol ${protocol}, but this node speaks protocol 1`;
+    const mismatch = `it speaks protocol ${protocol}, but this node speaks protocol 2`;
     await send(a, sealText(text));
     assert.match(cluster.logOf('a'), `refused a message: ${mismatch}`);
     await a.gossip();

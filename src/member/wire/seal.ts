@@ -5,13 +5,13 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type Note, NoteSchema } from '../../base/gen/gossip/v1/note_pb.ts';
+import { type Note, NoteSchema, type Span, type Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { isName } from '../../base/schema/index.ts';
 import { toBase64 } from '../../base/text/base64.ts';
 import { isSealedMessage, type SealedMessage } from '../../transport/transport.ts';
 
 /** Raise it when nodes with the last number would misunderstand a note. */
-export const NOTE_PROTOCOL = 1;
+export const NOTE_PROTOCOL = 2;
 /** No protobuf message begins with 0, so a node from before the numbers takes nothing from such a text. */
 const PREAMBLE = Uint8Array.of(0, NOTE_PROTOCOL);
 const START_BYTES = 12;
@@ -25,6 +25,10 @@ const HEADER_LENGTH = 24;
 const HEADER = /^[A-Za-z0-9+/]{24}/;
 /** Twice the most members. Beyond it, keys are derived again. */
 const MAX_KEYS = 4096;
+/** No answer has more. Each may cost its receiver a pass over the store. */
+const MAX_RANGES = 2048;
+/** Far beyond any that users can give, but times can still be added to it. */
+const MAX_TTL_MS = 2 ** 48;
 const INFO = utf8ToBytes(NoteSchema.typeName);
 
 export type NoteInit = Omit<MessageInitShape<typeof NoteSchema>, '$typeName'>;
@@ -133,11 +137,35 @@ function attempt<Result>(work: () => Result): Result | null {
 }
 
 /** A number such as NaN would break the order of writes, or the saved state. */
-function isValid({ writes, heads, repair, position, through, unsaved }: Note): boolean {
-  const isCount = (number: number) => Number.isSafeInteger(number) && number >= 0;
+function isValid(note: Note): boolean {
+  const { writes, heads, gaps, ranges, repair, position, through, unsaved, floor } = note;
   return (
-    [position, through, unsaved, repair?.after ?? 0].every(isCount) &&
-    heads.every(({ origin, seq }) => isCount(origin) && isCount(seq)) &&
-    writes.every(({ stamp, origin, seq }) => isCount(stamp) && isCount(origin) && isCount(seq))
+    [position, through, unsaved, floor, repair?.after ?? 0].every(isCount) &&
+    heads.every(
+      ({ origin, seq, holes }) => isCount(origin) && isCount(seq) && holes.every(isCount),
+    ) &&
+    writes.every(isValidWrite) &&
+    gaps.every(isValidSpan) &&
+    ranges.length <= MAX_RANGES &&
+    ranges.every((range) =>
+      Number.isFinite(range.fromOrigin + range.fromSeq + range.toOrigin + range.toSeq),
+    )
   );
+}
+
+function isValidWrite({ stamp, origin, seq, ttlMs, doubtMs, replaced }: Write): boolean {
+  const hasCounts = [stamp, origin, seq, ttlMs, doubtMs].every(isCount);
+  return (
+    hasCounts &&
+    Math.max(ttlMs, doubtMs) < MAX_TTL_MS &&
+    (replaced === undefined || isValidSpan(replaced))
+  );
+}
+
+function isValidSpan({ origin, seq, last }: Span): boolean {
+  return [origin, seq, last, last - seq].every(isCount);
+}
+
+function isCount(number: number): boolean {
+  return Number.isSafeInteger(number) && number >= 0;
 }

@@ -21,8 +21,6 @@ import { NOTE_PROTOCOL, type NoteInit, type Opened, type Seal, type Sender } fro
 
 export interface Reply extends Opened {
   readonly peer: Peer;
-  /** Whether this member now has all that the sender had. */
-  readonly hasCaughtUp: boolean;
 }
 
 type Describe = (kind: 'request' | 'reply') => NoteInit;
@@ -78,6 +76,11 @@ export function createWire(
     return `${quoted(name)} answered instead: check the address of ${peer.name}`;
   }
 
+  function merge({ sender, note }: Opened): void {
+    store.raiseFloor(note.floor);
+    store.merge(note.writes, sender);
+  }
+
   const send: Wire['send'] = async (peer, fields, signal) => {
     const conflict = identity.conflict();
     if (conflict !== null) return refuse(conflict);
@@ -102,9 +105,9 @@ export function createWire(
     const rejection = identity.accept(opened, toSeed ? locate(peer) : undefined);
     if (rejection !== null) return refuse(rejection);
     const reply = aliases.apply(opened);
-    store.merge(note.writes, reply.sender);
-    const hasCaughtUp = note.hash === store.hash() || note.through === note.position;
-    for (const listener of replyListeners) listener({ ...reply, peer, hasCaughtUp });
+    merge(reply);
+    store.adopt(note.gaps);
+    for (const listener of replyListeners) listener({ ...reply, peer });
     return { kind: 'reply', message: reply };
   };
 
@@ -134,7 +137,7 @@ export function createWire(
       if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
       const isThroughSeed = note.toSeed || listed.has(sender.name);
       if (!identity.admit(request, isThroughSeed)) return reply({ foreign: true });
-      store.merge(note.writes, sender);
+      merge(request);
       return reply({ ...respond(request), hash: store.hash() });
     },
     lastReply: (peer) => lastReplies.get(peer),

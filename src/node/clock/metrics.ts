@@ -42,19 +42,19 @@ export function memberMetrics(
       name: 'gossip_entries',
       type: 'gauge',
       help: 'Number of keys that have a value on a node with a period.',
-      read: () => entries.counts.values,
+      read: () => entries.count().values,
     },
     {
       name: 'gossip_tombstones',
       type: 'gauge',
-      help: 'Number of deleted keys that a node with a period remembers.',
-      read: () => entries.counts.tombstones,
+      help: 'Number of deleted or expired keys that a node with a period still remembers.',
+      read: () => entries.count().tombstones,
     },
     {
       name: 'gossip_entry_bytes',
       type: 'gauge',
-      help: 'Size of the entries and tombstones of a node with a period, as it counts toward their limit.',
-      read: () => entries.counts.bytes,
+      help: 'Size of the entries of a node with a period, as it counts toward their limit.',
+      read: () => entries.count().bytes,
     },
   ];
 }

@@ -132,15 +132,16 @@ function refuseCluster({ name, nameOption }: NodeSettings): Pick<Turns, 'entries
   };
   const entries = refuse('entries');
   const members = refuse('members');
-  const counts = { values: 0, tombstones: 0, bytes: 0 };
   return {
     entries: {
       put: entries,
       delete: entries,
+      write: entries,
+      get: entries,
       find: entries,
       list: entries,
       watch: entries,
-      counts,
+      count: entries,
     },
     members: { list: members, count: members, watch: members, setTags: members },
   };

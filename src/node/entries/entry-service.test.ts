@@ -101,6 +101,31 @@ testCluster('answers plain JSON, and says what is wrong with it', async ({ serve
   assert.equal(await call(node, 'List'), {});
 });
 
+testCluster('JSON has lifetimes, batches and prefixes', async ({ serve }) => {
+  const node = await serve('a', { neighbors: undefined, join: ['127.0.0.1:1'] });
+  const puts = [
+    { key: 'p/ttl', value: 'v', ttl: '5m' },
+    { key: 'q', value: 'v', ephemeral: true },
+    ...Array.from({ length: 60 }, (_, index) => ({ key: `r/${index}`, value: LARGEST })),
+  ];
+  assert.equal(await call(node, 'Write', { puts }), {});
+  assert.equal(await call(node, 'Delete', { prefix: 'r/' }), {});
+  const [timed, ...rest] = (await call(node, 'List')).entries;
+  for (const { ttl } of [timed, await call(node, 'Get', { key: 'p/ttl' })])
+    assert.match(ttl, /^(300|2\d\d(\.\d{1,3})?)s$/);
+  assert.equal(rest, [{ key: 'q', value: 'v', owner: 'a' }]);
+  for (const [method, request, code] of [
+    ['Put', { key: 'k', value: 'v', ttl: '' }, 'invalid_argument'],
+    ['Put', { key: 'k', value: 'v', ttl: 30 }, 'invalid_argument'],
+    ['Delete', { prefix: '' }, 'invalid_argument'],
+    ['Write', { puts: [{ key: 'k' }] }, 'invalid_argument'],
+    ['Write', { puts: [...puts, ...puts] }, 'resource_exhausted'],
+  ])
+    assert.is((await call(node, method, request)).code, code);
+  assert.equal(await call(node, 'Delete', { all: true }), {});
+  assert.equal(await call(node, 'List'), {});
+});
+
 const JSON_ENTRANCES = {
   'Connect over HTTP/1.1': ['serve', createConnectTransport],
   'gRPC over HTTP/2': ['serve', createGrpcTransport],
@@ -183,7 +208,9 @@ testCluster('Watch does not keep the first entries for a slow reader', async ({ 
 });
 
 testCluster('entries and the stop need a token, except on loopback', async ({ serve, embed }) => {
-  const methods = ['Put', 'Get', 'Delete', 'List'].map((name) => `v1.EntryService/${name}`);
+  const methods = ['Put', 'Get', 'Delete', 'Write', 'List'].map(
+    (name) => `v1.EntryService/${name}`,
+  );
   const proxied = { 'x-forwarded-for': '203.0.113.9' };
   for (const [node, headers, code] of [
     [await serve('a', {}, '0.0.0.0'), OWNER, 'permission_denied'],
@@ -208,7 +235,7 @@ testCluster('metrics and InspectNode have counts, and no keys or values', async 
   await call(node, 'Put', { key: 'private', value: 'private' });
   await call(node, 'Delete', { key: 'private2' });
   const metrics = await (await fetch(`${urlOf(node)}/metrics`)).text();
-  for (const [name, count] of Object.entries({ entries: 1, tombstones: 1, entry_bytes: 102 }))
+  for (const [name, count] of Object.entries({ entries: 1, tombstones: 1, entry_bytes: 54 }))
     assert.match(metrics, `gossip_${name}{node="a"} ${count}\n`);
   const state = (await callJson(node, 'v1.NodeService/InspectNode')).node;
   assert.equal([state.clock.entries, state.clock.tombstones], [1, 1]);
@@ -258,6 +285,7 @@ test('or else they fail with the reason', () =>
       [
         client.put({ key, value: 'v' }),
         client.delete({ key }),
+        client.write({}),
         client.get({ key }),
         client.list({}),
         client.inspectEntry({ key }),

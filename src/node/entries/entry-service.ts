@@ -2,7 +2,8 @@ import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 import { quoted } from '../../base/text/index.ts';
 import { type Entries, MAX_STORE_BYTES } from '../../member/store/entries.ts';
-import type { Slot } from '../../member/store/store.ts';
+import type { Batch } from '../../member/store/requests.ts';
+import type { Change, Entry } from '../../member/store/view.ts';
 import type { NodeController } from '../controller/controller.ts';
 import { throwAsStatus, withStatus } from '../steps/statuses.ts';
 import { followChanges, type Source } from './changes.ts';
@@ -32,11 +33,14 @@ export function implementEntryService({
   }
 
   return {
-    put: ({ key, value }, { signal }) => write(() => entries.put(key, value!), signal),
-    delete: ({ key }, { signal }) => write(() => entries.delete(key), signal),
+    // The entries check that each put has a value.
+    put: ({ key, value, ttl, ephemeral }, { signal }) =>
+      write(() => entries.put(key, value!, { ttl, ephemeral }), signal),
+    delete: (request, { signal }) => write(() => entries.delete(request), signal),
+    write: (request, { signal }) => write(() => entries.write(request as Batch), signal),
     async get({ key }) {
-      const value = (await read(() => entries.find(key)))?.write.value;
-      if (value !== undefined) return { key, value };
+      const entry = await read(() => entries.get(key));
+      if (entry !== undefined) return toMessage(entry);
       throw new ConnectError(`this node has no entry ${quoted(key)}`, Code.NotFound);
     },
     list: ({ prefix, pageSize, pageToken }) =>
@@ -56,27 +60,31 @@ export function implementEntryService({
   };
 }
 
-function takePage(slots: Iterable<Slot>, pageSize: number) {
+function toMessage({ key, value, ttlMs, owner }: Entry) {
+  return { key, value, ttl: ttlMs === undefined ? '' : `${ttlMs / 1000}s`, owner };
+}
+
+function takePage(listed: Iterable<Entry>, pageSize: number) {
   const size = Math.min(pageSize || MAX_PAGE_SIZE, MAX_PAGE_SIZE);
-  const entries: { key: string; value?: string }[] = [];
+  const entries: ReturnType<typeof toMessage>[] = [];
   let pageBytes = 0;
-  for (const { write, bytes } of slots) {
+  for (const entry of listed) {
     if (entries.length === size || pageBytes >= MAX_PAGE_BYTES)
       return { entries, nextPageToken: entries.at(-1)!.key };
-    entries.push({ key: write.key, value: write.value });
-    pageBytes += bytes;
+    entries.push(toMessage(entry));
+    pageBytes += entry.bytes;
   }
   return { entries };
 }
 
 async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopping: AbortSignal) {
-  const source: Source<Slot> = {
+  const source: Source<Change> = {
     list: () => [...entries.list(prefix)],
     watch: (listener) =>
-      entries.watch((slot) => slot.write.key.startsWith(prefix) && listener(slot)),
+      entries.watch((change) => change.key.startsWith(prefix) && listener(change)),
     weigh: ({ bytes }) => bytes,
     maxLag: MAX_STORE_BYTES,
   };
-  for await (const slot of followChanges('entries', source, left, stopping))
-    yield slot === 'synced' ? { synced: true } : { key: slot.write.key, value: slot.write.value };
+  for await (const change of followChanges('entries', source, left, stopping))
+    yield change === 'synced' ? { synced: true } : { key: change.key, value: change.value };
 }

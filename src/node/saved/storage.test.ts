@@ -202,7 +202,7 @@ test('refuses a state that it cannot use, and leaves it in the storage', async (
   const saved = JSON.parse(VERSION_1);
   const changing = (changes) => JSON.stringify({ ...saved, ...changes });
   for (const [text, message] of [
-    [changing({ version: 5 }), 'version 5, but'],
+    [changing({ version: 6 }), 'version 6, but'],
     [changing({ name: 'b' }), 'its own storage'],
     [changing({ node: { ...saved.node, execution: 3 } }), 'does not hold'],
     [changing({ node: { ...saved.node, changes: [] } }), 'does not hold'],

@@ -69,7 +69,7 @@ const MESSAGES = {
   'grpc.health.v1.Health/Watch': { service: 'grpc.health.v1.Health' },
 };
 /** These methods take more than 64 KiB. */
-const LARGE = /HostService\/(Configure|Reset|PlayEach)$|EntryService\/Put/;
+const LARGE = /HostService\/(Configure|Reset|PlayEach)$|EntryService\/(Put|Write)/;
 /** These methods refuse an empty message. */
 const REFUSING = /HostService\/(Configure|Reset|Play)/;
 

@@ -28,7 +28,7 @@ export async function scrapes(): Promise<Record<string, string>> {
   const live = createLiveHost(createTcp(), () => null);
   const node = { value: () => 0, participations: () => 0 };
   const member = {
-    entries: { counts: { values: 0, tombstones: 0, bytes: 0 } },
+    entries: { count: () => ({ values: 0, tombstones: 0, bytes: 0 }) },
     members: { count: () => ({ alive: 0, suspect: 0, failed: 0, left: 0 }) },
     failures: new Map(),
     countBroadcasts: () => 0,

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/entries.proto.
  */
 export const file_gossip_v1_entries: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIjIKBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSI3CgpQdXRSZXF1ZXN0EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSINCgtQdXRSZXNwb25zZSIZCgpHZXRSZXF1ZXN0EgsKA2tleRgBIAEoCSI4CgtHZXRSZXNwb25zZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBAUIICgZfdmFsdWUiHAoNRGVsZXRlUmVxdWVzdBILCgNrZXkYASABKAkiEAoORGVsZXRlUmVzcG9uc2UiRAoLTGlzdFJlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoDRISCgpwYWdlX3Rva2VuGAMgASgJIkoKDExpc3RSZXNwb25zZRIhCgdlbnRyaWVzGAEgAygLMhAuZ29zc2lwLnYxLkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSIqChhFbnRyeVNlcnZpY2VXYXRjaFJlcXVlc3QSDgoGcHJlZml4GAEgASgJIlYKGUVudHJ5U2VydmljZVdhdGNoUmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESDgoGc3luY2VkGAMgASgIQggKBl92YWx1ZSIiChNJbnNwZWN0RW50cnlSZXF1ZXN0EgsKA2tleRgBIAEoCSI8ChRJbnNwZWN0RW50cnlSZXNwb25zZRINCgVzdGFtcBgBIAEoARIVCg1hcnJpdmVkX2F0X21zGAIgASgBMpkDCgxFbnRyeVNlcnZpY2USNAoDUHV0EhUuZ29zc2lwLnYxLlB1dFJlcXVlc3QaFi5nb3NzaXAudjEuUHV0UmVzcG9uc2USNAoDR2V0EhUuZ29zc2lwLnYxLkdldFJlcXVlc3QaFi5nb3NzaXAudjEuR2V0UmVzcG9uc2USPQoGRGVsZXRlEhguZ29zc2lwLnYxLkRlbGV0ZVJlcXVlc3QaGS5nb3NzaXAudjEuRGVsZXRlUmVzcG9uc2USNwoETGlzdBIWLmdvc3NpcC52MS5MaXN0UmVxdWVzdBoXLmdvc3NpcC52MS5MaXN0UmVzcG9uc2USVAoFV2F0Y2gSIy5nb3NzaXAudjEuRW50cnlTZXJ2aWNlV2F0Y2hSZXF1ZXN0GiQuZ29zc2lwLnYxLkVudHJ5U2VydmljZVdhdGNoUmVzcG9uc2UwARJPCgxJbnNwZWN0RW50cnkSHi5nb3NzaXAudjEuSW5zcGVjdEVudHJ5UmVxdWVzdBofLmdvc3NpcC52MS5JbnNwZWN0RW50cnlSZXNwb25zZWIGcHJvdG8z");
+  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIk4KBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEgsKA3R0bBgDIAEoCRINCgVvd25lchgEIAEoCUIICgZfdmFsdWUiZAoKUHV0UmVxdWVzdBILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARIQCgN0dGwYAyABKAlIAYgBARIRCgllcGhlbWVyYWwYBCABKAhCCAoGX3ZhbHVlQgYKBF90dGwiDQoLUHV0UmVzcG9uc2UiGQoKR2V0UmVxdWVzdBILCgNrZXkYASABKAkiVAoLR2V0UmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESCwoDdHRsGAMgASgJEg0KBW93bmVyGAQgASgJQggKBl92YWx1ZSJJCg1EZWxldGVSZXF1ZXN0EgsKA2tleRgBIAEoCRITCgZwcmVmaXgYAiABKAlIAIgBARILCgNhbGwYAyABKAhCCQoHX3ByZWZpeCIQCg5EZWxldGVSZXNwb25zZSJeCgxXcml0ZVJlcXVlc3QSIwoEcHV0cxgBIAMoCzIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0EikKB2RlbGV0ZXMYAiADKAsyGC5nb3NzaXAudjEuRGVsZXRlUmVxdWVzdCIPCg1Xcml0ZVJlc3BvbnNlIkQKC0xpc3RSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRIRCglwYWdlX3NpemUYAiABKA0SEgoKcGFnZV90b2tlbhgDIAEoCSJKCgxMaXN0UmVzcG9uc2USIQoHZW50cmllcxgBIAMoCzIQLmdvc3NpcC52MS5FbnRyeRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiKgoYRW50cnlTZXJ2aWNlV2F0Y2hSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCSJWChlFbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg4KBnN5bmNlZBgDIAEoCEIICgZfdmFsdWUiIgoTSW5zcGVjdEVudHJ5UmVxdWVzdBILCgNrZXkYASABKAkiPAoUSW5zcGVjdEVudHJ5UmVzcG9uc2USDQoFc3RhbXAYASABKAESFQoNYXJyaXZlZF9hdF9tcxgCIAEoATLVAwoMRW50cnlTZXJ2aWNlEjQKA1B1dBIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0GhYuZ29zc2lwLnYxLlB1dFJlc3BvbnNlEjQKA0dldBIVLmdvc3NpcC52MS5HZXRSZXF1ZXN0GhYuZ29zc2lwLnYxLkdldFJlc3BvbnNlEj0KBkRlbGV0ZRIYLmdvc3NpcC52MS5EZWxldGVSZXF1ZXN0GhkuZ29zc2lwLnYxLkRlbGV0ZVJlc3BvbnNlEjoKBVdyaXRlEhcuZ29zc2lwLnYxLldyaXRlUmVxdWVzdBoYLmdvc3NpcC52MS5Xcml0ZVJlc3BvbnNlEjcKBExpc3QSFi5nb3NzaXAudjEuTGlzdFJlcXVlc3QaFy5nb3NzaXAudjEuTGlzdFJlc3BvbnNlElQKBVdhdGNoEiMuZ29zc2lwLnYxLkVudHJ5U2VydmljZVdhdGNoUmVxdWVzdBokLmdvc3NpcC52MS5FbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlMAESTwoMSW5zcGVjdEVudHJ5Eh4uZ29zc2lwLnYxLkluc3BlY3RFbnRyeVJlcXVlc3QaHy5nb3NzaXAudjEuSW5zcGVjdEVudHJ5UmVzcG9uc2ViBnByb3RvMw");
 
 /**
  * @generated from message gossip.v1.Entry
@@ -29,6 +29,20 @@ export type Entry = Message<"gossip.v1.Entry"> & {
    * @generated from field: optional string value = 2;
    */
   value?: string | undefined;
+
+  /**
+   * The time that it has left, in seconds, such as "29.873s". Empty if it does not expire.
+   *
+   * @generated from field: string ttl = 3;
+   */
+  ttl: string;
+
+  /**
+   * The member to which an ephemeral entry is bound.
+   *
+   * @generated from field: string owner = 4;
+   */
+  owner: string;
 };
 
 /**
@@ -55,6 +69,20 @@ export type PutRequest = Message<"gossip.v1.PutRequest"> & {
    * @generated from field: optional string value = 2;
    */
   value?: string | undefined;
+
+  /**
+   * The time after which the entry vanishes, such as "30s", "5m" or "1h30m". From 1ms to 87600h. Default: never.
+   *
+   * @generated from field: optional string ttl = 3;
+   */
+  ttl?: string | undefined;
+
+  /**
+   * Binds the entry to this start of this member. A node of a graph fails with FAILED_PRECONDITION.
+   *
+   * @generated from field: bool ephemeral = 4;
+   */
+  ephemeral: boolean;
 };
 
 /**
@@ -95,6 +123,8 @@ export const GetRequestSchema: GenMessage<GetRequest> = /*@__PURE__*/
   messageDesc(file_gossip_v1_entries, 3);
 
 /**
+ * Has the fields of Entry.
+ *
  * @generated from message gossip.v1.GetResponse
  */
 export type GetResponse = Message<"gossip.v1.GetResponse"> & {
@@ -109,6 +139,16 @@ export type GetResponse = Message<"gossip.v1.GetResponse"> & {
    * @generated from field: optional string value = 2;
    */
   value?: string | undefined;
+
+  /**
+   * @generated from field: string ttl = 3;
+   */
+  ttl: string;
+
+  /**
+   * @generated from field: string owner = 4;
+   */
+  owner: string;
 };
 
 /**
@@ -119,6 +159,8 @@ export const GetResponseSchema: GenMessage<GetResponse> = /*@__PURE__*/
   messageDesc(file_gossip_v1_entries, 4);
 
 /**
+ * Has either a key or a prefix.
+ *
  * @generated from message gossip.v1.DeleteRequest
  */
 export type DeleteRequest = Message<"gossip.v1.DeleteRequest"> & {
@@ -126,6 +168,20 @@ export type DeleteRequest = Message<"gossip.v1.DeleteRequest"> & {
    * @generated from field: string key = 1;
    */
   key: string;
+
+  /**
+   * An empty one needs "all".
+   *
+   * @generated from field: optional string prefix = 2;
+   */
+  prefix?: string | undefined;
+
+  /**
+   * Confirms that every key is meant.
+   *
+   * @generated from field: bool all = 3;
+   */
+  all: boolean;
 };
 
 /**
@@ -147,6 +203,45 @@ export type DeleteResponse = Message<"gossip.v1.DeleteResponse"> & {
  */
 export const DeleteResponseSchema: GenMessage<DeleteResponse> = /*@__PURE__*/
   messageDesc(file_gossip_v1_entries, 6);
+
+/**
+ * At most 10,000 puts and deletes, in at most 4 MiB.
+ *
+ * @generated from message gossip.v1.WriteRequest
+ */
+export type WriteRequest = Message<"gossip.v1.WriteRequest"> & {
+  /**
+   * They take effect after the deletes. Of two puts of one key, the later one counts.
+   *
+   * @generated from field: repeated gossip.v1.PutRequest puts = 1;
+   */
+  puts: PutRequest[];
+
+  /**
+   * @generated from field: repeated gossip.v1.DeleteRequest deletes = 2;
+   */
+  deletes: DeleteRequest[];
+};
+
+/**
+ * Describes the message gossip.v1.WriteRequest.
+ * Use `create(WriteRequestSchema)` to create a new message.
+ */
+export const WriteRequestSchema: GenMessage<WriteRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_entries, 7);
+
+/**
+ * @generated from message gossip.v1.WriteResponse
+ */
+export type WriteResponse = Message<"gossip.v1.WriteResponse"> & {
+};
+
+/**
+ * Describes the message gossip.v1.WriteResponse.
+ * Use `create(WriteResponseSchema)` to create a new message.
+ */
+export const WriteResponseSchema: GenMessage<WriteResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_entries, 8);
 
 /**
  * @generated from message gossip.v1.ListRequest
@@ -179,7 +274,7 @@ export type ListRequest = Message<"gossip.v1.ListRequest"> & {
  * Use `create(ListRequestSchema)` to create a new message.
  */
 export const ListRequestSchema: GenMessage<ListRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 7);
+  messageDesc(file_gossip_v1_entries, 9);
 
 /**
  * @generated from message gossip.v1.ListResponse
@@ -203,7 +298,7 @@ export type ListResponse = Message<"gossip.v1.ListResponse"> & {
  * Use `create(ListResponseSchema)` to create a new message.
  */
 export const ListResponseSchema: GenMessage<ListResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 8);
+  messageDesc(file_gossip_v1_entries, 10);
 
 /**
  * @generated from message gossip.v1.EntryServiceWatchRequest
@@ -222,7 +317,7 @@ export type EntryServiceWatchRequest = Message<"gossip.v1.EntryServiceWatchReque
  * Use `create(EntryServiceWatchRequestSchema)` to create a new message.
  */
 export const EntryServiceWatchRequestSchema: GenMessage<EntryServiceWatchRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 9);
+  messageDesc(file_gossip_v1_entries, 11);
 
 /**
  * @generated from message gossip.v1.EntryServiceWatchResponse
@@ -236,7 +331,7 @@ export type EntryServiceWatchResponse = Message<"gossip.v1.EntryServiceWatchResp
   key: string;
 
   /**
-   * Absent if the key was deleted.
+   * Absent if the entry is gone: it was deleted, has expired, or has lost its member.
    *
    * @generated from field: optional string value = 2;
    */
@@ -255,7 +350,7 @@ export type EntryServiceWatchResponse = Message<"gossip.v1.EntryServiceWatchResp
  * Use `create(EntryServiceWatchResponseSchema)` to create a new message.
  */
 export const EntryServiceWatchResponseSchema: GenMessage<EntryServiceWatchResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 10);
+  messageDesc(file_gossip_v1_entries, 12);
 
 /**
  * @generated from message gossip.v1.InspectEntryRequest
@@ -272,10 +367,10 @@ export type InspectEntryRequest = Message<"gossip.v1.InspectEntryRequest"> & {
  * Use `create(InspectEntryRequestSchema)` to create a new message.
  */
 export const InspectEntryRequestSchema: GenMessage<InspectEntryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 11);
+  messageDesc(file_gossip_v1_entries, 13);
 
 /**
- * Empty if the node has not heard of the key. A delete is a write too.
+ * Empty if the node has not heard of the key, or has forgotten it. A delete is a write too.
  *
  * @generated from message gossip.v1.InspectEntryResponse
  */
@@ -300,7 +395,7 @@ export type InspectEntryResponse = Message<"gossip.v1.InspectEntryResponse"> & {
  * Use `create(InspectEntryResponseSchema)` to create a new message.
  */
 export const InspectEntryResponseSchema: GenMessage<InspectEntryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 12);
+  messageDesc(file_gossip_v1_entries, 14);
 
 /**
  * Reads and writes the entries of one node. If the node requires a token, calls must send it as the metadata
@@ -331,7 +426,7 @@ export const EntryService: GenService<{
     output: typeof GetResponseSchema;
   },
   /**
-   * Deletes a key, whether or not this node has a value for it.
+   * Deletes a key, whether or not this node has a value for it, or the keys with a prefix that this node has.
    *
    * @generated from rpc gossip.v1.EntryService.Delete
    */
@@ -339,6 +434,16 @@ export const EntryService: GenService<{
     methodKind: "unary";
     input: typeof DeleteRequestSchema;
     output: typeof DeleteResponseSchema;
+  },
+  /**
+   * Applies many puts and deletes: on this node all or none, with one save. Other nodes may see a part first.
+   *
+   * @generated from rpc gossip.v1.EntryService.Write
+   */
+  write: {
+    methodKind: "unary";
+    input: typeof WriteRequestSchema;
+    output: typeof WriteResponseSchema;
   },
   /**
    * Returns a page of entries, in the order of the UTF-16 code units of their keys.

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { callJson, PEER_TOKEN, testCluster } from '../node/cluster.fixture.ts';
-import { createMemoryTransport } from '../transport/memory.ts';
-import { createSeal } from './wire/seal.ts';
+import { callJson, PEER_TOKEN, testCluster } from '../../node/cluster.fixture.ts';
+import { createMemoryTransport } from '../../transport/memory.ts';
+import { createSeal } from '../wire/seal.ts';
 
 testCluster(
   'a repair ends if the pages of a faulty neighbor make no progress',
