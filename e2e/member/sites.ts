@@ -57,16 +57,17 @@ function createSite(cwd: string, place: Record<string, string>) {
     async start(variables = {}) {
       const { STATE_FILE, GOSSIP_TOKEN, ...inherited } = process.env;
       const env = { ...inherited, ...place, ...variables };
-      child = spawn(...commandLine('node'), {
+      const started = spawn(...commandLine('node'), {
         cwd,
         env,
         stdio: ['ignore', 'ignore', 'pipe'],
       });
+      child = started;
       closed = once(child, 'close');
       let said = '';
-      child.stderr.on('data', (chunk) => (said += chunk));
+      started.stderr.on('data', (chunk) => (said += chunk));
       await until(`${place.HOSTNAME} listens`, () => {
-        if (child.exitCode !== null) throw new Error(`${place.HOSTNAME} has exited: ${said}`);
+        if (started.exitCode !== null) throw new Error(`${place.HOSTNAME} has exited: ${said}`);
         return said.includes('"listening"');
       });
     },
