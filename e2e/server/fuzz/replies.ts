@@ -33,6 +33,12 @@ export async function startPeer(peerToken: string) {
     address: `127.0.0.1:${port}`,
     replies: () => replies,
     close: () => server.close(),
+    /** Makes it close each connection, until the returned function is called. */
+    pause() {
+      const paused = answer;
+      answer = undefined;
+      return () => (answer = paused);
+    },
     /** Makes it reply with hostile notes that are validly sealed. Returns a function that makes the node call again. */
     turnHostile(receiver: Receiver, seed: number) {
       const notes = notesOf(receiver);

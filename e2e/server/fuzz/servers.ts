@@ -238,11 +238,14 @@ async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS', seed?: number): P
     },
     async restart() {
       await kill();
+      // To the next start, the peer's gaps for this one are ordinary deletes.
+      const resume = peer.pause();
       // Its records have these ports.
       node = startNode(variables, '--port', `${port}`, '--peer-port', `${peerPort}`);
       assert.ok('port' in (await Promise.race([node.listening, node.ended])), 'it does not start');
       const { value } = await entries.get({ key: 'of the owner' }, { headers });
       assert.equal(value, `${count}`);
+      resume();
       if (remind) await untilCalled();
       await checkMembers();
     },
