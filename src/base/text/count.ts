@@ -7,5 +7,6 @@ const utf8 = new TextEncoder();
 
 /** Returns the length of a text in UTF-8. */
 export function countBytes(text = ''): number {
-  return utf8.encode(text).length;
+  // Encoding allocates, which takes far longer than this test.
+  return /\P{ASCII}/u.test(text) ? utf8.encode(text).length : text.length;
 }

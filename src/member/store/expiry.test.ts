@@ -128,8 +128,8 @@ test('entries that expire together go in slices, and none is read late', () =>
     }));
     await a.write({ puts });
     await network.pass(500);
-    assert.equal([a.changes.length, a.entries().size, a.get('4999')], [6000, 0, undefined]);
-    await network.pass(10);
+    assert.equal([a.changes.length, a.entries().size, a.get('4999')], [5100, 0, undefined]);
+    await network.pass(60);
     assert.is(a.changes.length, 10_000);
   }));
 

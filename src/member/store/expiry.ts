@@ -6,7 +6,9 @@ import type { Span } from './spans.ts';
 import { isInDoubt, type Slot } from './write.ts';
 
 /** The values of one slice. They take a few milliseconds. */
-const SLICE = 1000;
+const SLICE = 100;
+/** The pause after a slice, as a multiple of its time. A call needs several rounds of the event loop, and a free core. */
+const PAUSE = 2;
 /** A timer cannot wait longer, in milliseconds. */
 const MAX_DELAY = 2 ** 31 - 1;
 
@@ -43,6 +45,8 @@ export function createExpiry(
   let wakesAt = Infinity;
 
   const findNextTime = () => (queue.size > 0 ? dueAt(queue.minKey()!) : Infinity);
+  const schedule = (earliest = 0) =>
+    wakeAt(Math.max(unswept.length > 0 ? 0 : findNextTime(), earliest));
 
   function wakeAt(time: number): void {
     if (time >= wakesAt || stopping.aborted) return;
@@ -79,19 +83,20 @@ export function createExpiry(
       room -= values.length;
       if (room > 0) unswept.pop();
     }
-    if (unswept.length > 0) wakeAt(0);
   }
 
   function wake(): void {
-    wakesAt = Infinity;
-    sweepSlice();
+    // A timer that is set during the slice would run right after it, before any call.
+    wakesAt = -Infinity;
     const now = performance.now();
+    sweepSlice();
     for (let count = 0; count < SLICE && findNextTime() <= now; count++) {
       const slot = queue.minKey()!;
       if (slot.timer!.endsAt <= now) lapse(slot);
       else setTimer(slot, { isHidden: true });
     }
-    wakeAt(findNextTime());
+    wakesAt = Infinity;
+    schedule(now + (performance.now() - now) * (1 + PAUSE));
   }
 
   stopping.addEventListener('abort', () => clearTimeout(timeout));
@@ -100,6 +105,8 @@ export function createExpiry(
     sweep(gaps) {
       for (const gap of gaps) unswept.push(gap);
       sweepSlice();
+      // While it works through a backlog, it keeps its pauses.
+      if (findNextTime() > performance.now()) schedule();
     },
     isSweeping: () => unswept.length > 0,
     confirm(slot, { ttlMs, doubtMs }) {
