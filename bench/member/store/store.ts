@@ -12,6 +12,8 @@ const KEYS = 100_000;
 const BATCH = 10_000;
 /** All batches are written and have spread by then, in milliseconds. */
 const EXPIRY_MS = 45_000;
+/** For so long, calls are timed before the expiry, and after it. */
+const WINDOW_MS = 12_000;
 /** A member opens its connections in its first turns. */
 const SETTLING_MS = 3000;
 
@@ -41,14 +43,19 @@ async function timeEphemeral(sites: Site[]): Promise<void> {
   );
 }
 
-async function timeCalls({ call }: Site, end: number): Promise<number[]> {
-  const times: number[] = [];
-  while (performance.now() < end) {
-    times.push(await time(() => call('Put', { key: 'probe', value: '' })));
-    times.push(await time(() => call('Get', { key: 'probe' })));
-    await sleep(5);
+/** Calls all sites until a time, and returns the slowest call of each method. */
+async function timeCalls(sites: Site[], end: number): Promise<Record<'put' | 'get', number>> {
+  const slowest = { put: 0, get: 0 };
+  async function keepCalling({ call }: Site): Promise<void> {
+    while (performance.now() < end) {
+      const put = await time(() => call('Put', { key: 'probe', value: '' }));
+      const get = await time(() => call('Get', { key: 'probe' }));
+      Object.assign(slowest, { put: Math.max(slowest.put, put), get: Math.max(slowest.get, get) });
+      await sleep(5);
+    }
   }
-  return times;
+  await Promise.all(sites.map(keepCalling));
+  return slowest;
 }
 
 async function timeExpiry(sites: Site[]): Promise<void> {
@@ -66,12 +73,17 @@ async function timeExpiry(sites: Site[]): Promise<void> {
     lists.push(await time(() => writer.call('List', { prefix: 'ttl/9', pageSize: 10 })));
   }
   console.log(`a page of 10 among ${KEYS} keys after a new one: ${median(lists).toFixed(1)} ms`);
-  const wait = end - 1000 - performance.now();
-  if (wait < 0)
-    throw new Error('the entries expired before they were measured: use an idle machine');
+  const wait = end - WINDOW_MS - performance.now();
+  if (wait < 0) throw new Error('the entries took too long to spread: use an idle machine');
   await sleep(wait);
-  const times = await Promise.all(sites.map((site) => timeCalls(site, end + 6000)));
-  checkLimit(`the slowest call while ${KEYS} entries expire, ms`, Math.max(...times.flat()), 100);
+  const before = await timeCalls(sites, end);
+  const during = await timeCalls(sites, end + WINDOW_MS);
+  for (const method of ['get', 'put'] as const)
+    checkLimit(
+      `the slowest ${method} while ${KEYS} entries expire, after ${Math.round(before[method])} before, ms`,
+      during[method],
+      100,
+    );
   for (const { call } of sites)
     await until('all have expired', async () => !(await call('List', { prefix: 'ttl/' })).entries);
 }
