@@ -12,6 +12,8 @@ function throttle(): void {
   for (const command of [
     'qdisc add dev lo root handle 1: htb',
     'class add dev lo parent 1: classid 1:1 htb rate 96kbit',
+    // In a long queue, a second call would get no byte through until the value has arrived.
+    'qdisc add dev lo parent 1:1 tbf rate 96kbit burst 3000 latency 400ms',
     'filter add dev lo parent 1: u32 match ip sport 7000 0xffff flowid 1:1',
     'filter add dev lo parent 1: u32 match ip dport 7000 0xffff flowid 1:1',
   ])
