@@ -8,7 +8,7 @@ import { MEMBER_PREFIX } from './write.ts';
 const MAX_KEY_BYTES = 1024;
 const MAX_VALUE_BYTES = 64 * 1024;
 const MAX_TTL_HOURS = 87_600;
-/** Of one batch. They hold other calls up for about a tenth of a second. */
+/** Of one batch, which holds all other calls up. */
 const MAX_CHANGES = 10_000;
 
 export interface PutOptions {
