@@ -17,6 +17,8 @@ export interface Change {
   readonly endsAt: number;
   readonly isEphemeral?: boolean;
   readonly writer?: Start;
+  /** Whether a node has loaded it with a TTL. That node hides it by its clock, but yields to a peer whose copy came late. */
+  wasLoaded?: boolean;
   /** Whether a clock that has jumped ahead during a restart may hide it. */
   isDoubted?: boolean;
   /** Whether it was cut out of a saved state, which may have been the only one to have it. */
@@ -77,13 +79,16 @@ export function createModel(now: () => number, forgets: boolean) {
   function begin(name: string, backup: Backup, skew: number): Start {
     if (backup.text !== undefined && skew > backup.skew)
       for (const change of changes) change.isDoubted ||= change.endsAt < Infinity;
+    for (const [, index] of backup.text?.matchAll(/"(\d+)[ ?]*",\d+,\d+,\d+,\{"ttlMs"/g) ?? [])
+      changes[Number(index)].wasLoaded = true;
     return { ...copy(backup), name, saved: backup, shown: new Map() };
   }
 
   function show(start: Start, key: string, value?: string): void {
     const { name, shown, gone, stamps } = start;
     const before = shown.get(key);
-    const mayReturn = before?.isEphemeral || before?.isDoubted;
+    const mayReturn =
+      before?.isEphemeral || before?.isDoubted || (before?.wasLoaded && before.endsAt <= now() + 1);
     if (before !== undefined && (value !== undefined || !mayReturn)) gone.add(before);
     if (value === undefined) {
       if (before && !mayBeHidden(before)) report(key, `${name} lost ${describe(before)}`);
