@@ -1,5 +1,7 @@
 /** Ends values whose time is up, and those in a new gap. It works in slices, so that calls get through in between. */
+
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
+import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
 import { BTree } from './btree.ts';
 import type { Ledger } from './ledger.ts';
 import type { Span } from './spans.ts';
@@ -9,8 +11,6 @@ import { isInDoubt, type Slot } from './write.ts';
 const SLICE = 100;
 /** The pause after a slice, as a multiple of its time. A call needs several rounds of the event loop, and a free core. */
 const PAUSE = 2;
-/** A timer cannot wait longer, in milliseconds. */
-const MAX_DELAY = 2 ** 31 - 1;
 
 export interface Expiry {
   /** Adds a value, or with -1, removes it. */
@@ -52,7 +52,7 @@ export function createExpiry(
     if (time >= wakesAt || stopping.aborted) return;
     wakesAt = time;
     clearTimeout(timeout);
-    timeout = setTimeout(wake, Math.min(Math.max(time - performance.now(), 0), MAX_DELAY));
+    timeout = setTimeout(wake, Math.min(Math.max(time - performance.now(), 0), MAX_TIMER_DELAY_MS));
     // An entry must not keep a process alive.
     timeout.unref?.();
   }

@@ -18,10 +18,10 @@ import {
   ServerReflection,
   type ServerReflectionRequest,
 } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { MAX_TIMER_DELAY_MS } from '../../../base/runtime/max-timer-delay.ts';
 
 /** How often `Watch` looks at a status, in milliseconds. */
 const WATCH_INTERVAL = 250;
-const MAX_DELAY = 2 ** 31 - 1;
 
 type IsServing = (service: string) => Promise<boolean>;
 
@@ -60,7 +60,7 @@ function healthService(
     return serves && !stopping.aborted ? Status.SERVING : Status.NOT_SERVING;
   }
 
-  const interval = isServing ? WATCH_INTERVAL : MAX_DELAY;
+  const interval = isServing ? WATCH_INTERVAL : MAX_TIMER_DELAY_MS;
   router.service(Health, {
     async check({ service }) {
       const status = await findStatus(service);
