@@ -7,7 +7,7 @@ import { createHeads, type Heads } from './heads.ts';
 import { createLedger, type Ledger } from './ledger.ts';
 import { type Span, toSpan } from './spans.ts';
 import { createTombstones } from './tombstones.ts';
-import { createSlot, createWrite, isEntry, measureSent, type Slot } from './write.ts';
+import { createSlot, createWrite, isEntry, isLapse, measureSent, type Slot } from './write.ts';
 
 /** The year 2219 in microseconds. Stamps above the floor still need room to count up. */
 const MAX_FLOOR = 1.75 * 2 ** 52;
@@ -86,7 +86,8 @@ export function createSlots(stopping: AbortSignal): Slots {
     const { write } = slot;
     const replaced = slots.get(write.key);
     if (replaced !== undefined) tally(replaced, -1);
-    if (replaced?.write.value !== undefined) addGap(toSpan(replaced.write));
+    if (replaced?.write.value !== undefined && !isLapse(slot, replaced))
+      addGap(toSpan(replaced.write));
     if (write.value === undefined) addGap(toSpan(write));
     else heads.see(toSpan(write));
     tally(slot, 1);

@@ -80,13 +80,16 @@ export function createWrite(fields: WriteId & Partial<Write>): Write {
 }
 
 export function createSlot(write: Write, position: number, source?: Sender): Slot {
-  const { key, value, ttlMs, doubtMs } = write;
+  const { key, value, ttlMs } = write;
   const { high, low } = value === undefined ? { high: 0, low: 0 } : hashValue(write);
-  const endsAt = performance.now() + ttlMs;
-  const hidesAt = endsAt - (isEntryKey(key) ? doubtMs : 0);
-  const timer = value !== undefined && ttlMs > 0 ? { endsAt, hidesAt, isHidden: false } : undefined;
+  const timer = value !== undefined && ttlMs > 0 ? startTimer(write) : undefined;
   const bytes = measureWrite(key, value);
   return { write, source, bytes, arrivedAt: Date.now(), position, timer, high, low };
+}
+
+function startTimer({ key, ttlMs, doubtMs }: Write): Timer {
+  const endsAt = performance.now() + ttlMs;
+  return { endsAt, hidesAt: endsAt - (isEntryKey(key) ? doubtMs : 0), isHidden: false };
 }
 
 export function isInDoubt({ timer }: Slot): boolean {
