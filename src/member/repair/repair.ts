@@ -13,7 +13,7 @@ import { MAX_HEADS } from '../store/heads.ts';
 import type { Store } from '../store/store.ts';
 import type { NoteInit, Opened } from '../wire/seal.ts';
 import type { Wire } from '../wire/wire.ts';
-import { createComparison } from './comparison.ts';
+import { type Comparison, createComparison } from './comparison.ts';
 import { createPageSizes, PAGE_BYTES } from './page-sizes.ts';
 import { readPage } from './pages.ts';
 import { describeRange, type Range } from './ranges.ts';
@@ -30,6 +30,22 @@ interface Cursor {
   pushed: number;
   /** The doubts of both after this member last asked for times. */
   doubts?: string;
+}
+
+/** What all notes of one call share. */
+interface Call {
+  readonly peer: Peer;
+  /** The reply that opened it. */
+  readonly first: Opened;
+  readonly signal: AbortSignal;
+  readonly cursor: Cursor;
+  /** `Repair.doubted` of note.proto. */
+  readonly doubted: number[];
+  /** The position after which heads count as changed. */
+  readonly headsAfter: number;
+  /** `Note.pulled`. */
+  readonly pulled: number;
+  readonly comparison: Comparison;
 }
 
 export interface Repair {
@@ -78,66 +94,83 @@ export function createRepair(store: Store, wire: Wire, stopping: AbortSignal): R
     ![0, reply.doubtSum].includes(store.expiry.doubtSum()) &&
     cursorOf(peer).doubts !== describeDoubts(reply);
 
-  const exchangePages: Repair['run'] = async (peer, first, asked, signal) => {
-    const { origin } = first.sender;
+  function startCall(peer: Peer, first: Opened, signal: AbortSignal): Call {
     const cursor = cursorOf(peer);
-    const end = store.position();
-    // The position was one of an earlier start, so the first reply lacks heads.
-    const lacksHeads = asked > cursor.pulled;
     const doubted = needsTimes(peer, first.note) ? store.expiry.listDoubted() : [];
     if (doubted.length > 0) cursor.pulled = 0;
-    const headsAfter = cursor.pulled === 0 ? 0 : cursor.pushed;
-    const pulled = pulledFrom(peer);
-    const comparison = createComparison(store, isUnchecked);
     // Its first page may be large already.
     if (first.note.hasEntries && !store.hasEntries()) catchingUp ??= peer;
+    return {
+      peer,
+      first,
+      signal,
+      cursor,
+      doubted: doubted.slice(0, MAX_HEADS),
+      headsAfter: cursor.pulled === 0 ? 0 : cursor.pushed,
+      pulled: pulledFrom(peer),
+      comparison: createComparison(store, isUnchecked),
+    };
+  }
+
+  /** Sends one note, and moves the cursor by its reply. */
+  async function exchangePage(
+    { peer, first, signal, cursor, doubted, headsAfter, pulled, comparison }: Call,
+    last: Opened,
+    { pushes, pulls }: Record<'pushes' | 'pulls', boolean>,
+  ): Promise<PeerReply<Opened>> {
+    const size = sizes.get(peer);
+    const own = { after: cursor.pushed, maxBytes: pushes ? size : 0 };
+    const { through, ...page } = readPage(store, last, own, comparison.ranges);
+    const complete = through === store.position();
+    const { origin } = first.sender;
+    const repair = { origin, after: cursor.pulled, maxBytes: pulls ? size : 0, complete, doubted };
+    const heads = store.heads.list(headsAfter);
+    const request = { ...page, heads, pulled, repair, floor: store.floor() };
+
+    const begin = performance.now();
+    const reply = await wire.send(peer, request, signal);
+    if (reply.kind === 'lost') sizes.adapt(peer, size, Infinity);
+    if (reply.kind !== 'reply') return reply;
+    if (cursorOf(peer) !== cursor) return { kind: 'lost', reason: 'it has restarted' };
+    const { note } = reply.message;
+    if (pulls && repair.after < first.note.position && note.through <= repair.after)
+      return { kind: 'lost', reason: 'its page was empty' };
+
+    cursor.pushed = through;
+    cursor.pulled = note.through;
+    comparison.ranges.push(...note.ranges);
+    const hasMore = pulls && note.through !== note.position;
+    if (hasMore) catchingUp ??= peer;
+    if (hasMore || (pushes && !complete)) sizes.adapt(peer, size, performance.now() - begin);
+    return reply;
+  }
+
+  const exchangePages: Repair['run'] = async (peer, first, asked, signal) => {
+    // The position was one of an earlier start, so the first reply lacks heads.
+    const lacksHeads = asked > cursorOf(peer).pulled;
+    const end = store.position();
+    const call = startCall(peer, first, signal);
+    const { cursor, doubted, comparison } = call;
     let last = first;
     for (let rounds = 0; rounds < MAX_COMPARING_ROUNDS; ) {
+      const isSource = (catchingUp ?? peer) === peer;
       const pushes = (!last.note.catchingUp || stopping.aborted) && !(lacksHeads && last === first);
-      const pulls = (catchingUp ?? peer) === peer && !stopping.aborted;
+      const pulls = isSource && !stopping.aborted;
       const isPulled = !pulls || cursor.pulled >= first.note.position;
-      if (last !== first && isPulled && (!pushes || cursor.pushed >= end)) {
+      const isPushed = !pushes || cursor.pushed >= end;
+      if (last !== first && isPulled && isPushed) {
         if (pulls && doubted.length > 0) cursor.doubts = describeDoubts(last.note);
         // A node that gets its pages from another one compares with that.
-        if (!pushes || (catchingUp ?? peer) !== peer) break;
+        if (!pushes || !isSource) break;
         if (!comparison.goesOn(last, cursor.pushed)) {
           isUnchecked = false;
           break;
         }
         rounds++;
       }
-      const size = sizes.get(peer);
-      const own = { after: cursor.pushed, maxBytes: pushes ? size : 0 };
-      const { through, ...page } = readPage(store, last, own, comparison.ranges);
-      const complete = through === store.position();
-      const maxBytes = pulls ? size : 0;
-      const repair = {
-        origin,
-        after: cursor.pulled,
-        maxBytes,
-        complete,
-        doubted: doubted.slice(0, MAX_HEADS),
-      };
-      const heads = store.heads.list(headsAfter);
-      const begin = performance.now();
-      const reply = await wire.send(
-        peer,
-        { ...page, heads, pulled, repair, floor: store.floor() },
-        signal,
-      );
-      if (reply.kind === 'lost') sizes.adapt(peer, size, Infinity);
+      const reply = await exchangePage(call, last, { pushes, pulls });
       if (reply.kind !== 'reply') return reply;
-      if (cursorOf(peer) !== cursor) return { kind: 'lost', reason: 'it has restarted' };
       last = reply.message;
-      const { note } = last;
-      if (!isPulled && note.through <= repair.after)
-        return { kind: 'lost', reason: 'its page was empty' };
-      cursor.pushed = through;
-      cursor.pulled = note.through;
-      comparison.ranges.push(...note.ranges);
-      const hasMore = pulls && note.through !== note.position;
-      if (hasMore) catchingUp ??= peer;
-      if (hasMore || (pushes && !complete)) sizes.adapt(peer, size, performance.now() - begin);
     }
     return { kind: 'reply', message: first };
   };
