@@ -18,6 +18,8 @@ export interface Expiry {
   /** Ends the values in some gaps, the first slice at once. */
   sweep(gaps: readonly Span[]): void;
   isSweeping(): boolean;
+  /** Ends the rest of them at once. */
+  finishSweep(): void;
   /** Takes the time that a value has left from another node's copy, if only that one is sure of it. */
   confirm(slot: Slot, copy: Write): void;
   /** Returns `Note.doubt_sum`. */
@@ -109,6 +111,9 @@ export function createExpiry(
       if (findNextTime() > performance.now()) schedule();
     },
     isSweeping: () => unswept.length > 0,
+    finishSweep() {
+      while (unswept.length > 0) sweepSlice();
+    },
     confirm(slot, { ttlMs, doubtMs }) {
       if (!isInDoubt(slot) || ttlMs === 0 || doubtMs > 0) return;
       const endsAt = Math.min(slot.timer!.endsAt, performance.now() + ttlMs);

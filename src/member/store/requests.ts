@@ -47,6 +47,8 @@ export function checkBatch(batch: Batch): void {
     throw invalid(
       `the batch has ${formatCount(count, 'change')}: split it into batches of ${formatCount(MAX_CHANGES, 'change')}`,
     );
+  for (const [index, put] of puts.entries())
+    checkFields(`puts[${index}]`, put, ['key', 'value', 'ttl', 'ephemeral']);
 }
 
 /**
@@ -54,9 +56,7 @@ export function checkBatch(batch: Batch): void {
  *
  * @param path begins the names of its fields in a message
  */
-export function checkPut(put: Put, path: string): number {
-  checkFields(path.slice(0, -1) || 'the put', put, ['key', 'value', 'ttl', 'ephemeral']);
-  const { key, value, ttl, ephemeral = false } = put;
+export function checkPut({ key, value, ttl, ephemeral = false }: Put, path: string): number {
   checkKey(key, path);
   checkText(`${path}value`, value, MAX_VALUE_BYTES);
   if (typeof ephemeral !== 'boolean') throw invalid(`${path}ephemeral is no boolean: give true`);
@@ -104,6 +104,8 @@ function checkText(field: string, text: unknown, maxBytes: number): void {
     throw invalid(`${field} is ${text === undefined ? 'missing' : 'no string'}: give a text`);
   // UTF-8 cannot carry it, so other nodes would hold another text.
   if (!text.isWellFormed()) throw invalid(`${field} has a lone surrogate: give valid Unicode`);
+  // A code unit takes at most three bytes.
+  if (3 * text.length <= maxBytes) return;
   const bytes = countBytes(text);
   if (bytes > maxBytes)
     throw invalid(

@@ -31,7 +31,7 @@ export interface Slots {
   /** Returns `Note.floor`. */
   floor(): number;
   raiseFloor(stamp: number): void;
-  /** Makes a write the winner of its key. */
+  /** Makes a write the winner of its key. It must come from `createWrite`, and then belongs to the store. */
   keep(write: Write, source?: Sender): void;
   /** Turns a value into a tombstone. That is no new write: other nodes learn of it as a gap. */
   lapse(slot: Slot): void;
@@ -140,9 +140,8 @@ export function createSlots(stopping: AbortSignal): Slots {
     hasEntries: (after = 0) => latestEntry > after,
     floor: () => floor,
     keep(write, source) {
-      const kept = createWrite(write);
-      kept.pinned ||= slots.get(write.key)?.write.pinned === true;
-      const slot = createSlot(kept, ++position, source);
+      write.pinned ||= slots.get(write.key)?.write.pinned === true;
+      const slot = createSlot(write, ++position, source);
       if (isEntry(slot)) latestEntry = position;
       place(slot);
     },

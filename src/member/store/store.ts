@@ -51,7 +51,7 @@ export function createStore(
     const old = slots.get(write.key)?.write;
     if (twin !== undefined) meetTwin(twin, write);
     else if (write.key === '' || ledger.gaps.has(write)) return;
-    else if (old === undefined || winsOver(write, old)) keep(write, source);
+    else if (old === undefined || winsOver(write, old)) keep(createWrite(write), source);
     else addGap(toSpan(write));
     if (write.replaced !== undefined) adopt([write.replaced]);
   }
@@ -84,7 +84,8 @@ export function createStore(
       const span = { $typeName: 'gossip.v1.Span', ...toSpan(old) } as const;
       made.replaced = (old.value === undefined && old.replaced) || span;
     }
-    take(made);
+    if (stamp < Number.MAX_SAFE_INTEGER) keep(made);
+    else take(made);
     return slots.get(key)?.write ?? made;
   }
 
@@ -94,7 +95,7 @@ export function createStore(
     const latest = new Map(entries.writes.map((write) => [write[0], write]));
     for (const write of latest.values()) take(fromSavedWrite(write));
     adopt(entries.gaps.map(([origin, seq, last]) => ({ origin, seq, last })));
-    while (expiry.isSweeping()) expiry.sweep([]);
+    expiry.finishSweep();
     for (const [origin, last] of entries.heads) heads.see({ origin, seq: 1, last });
   }
 

@@ -11,7 +11,7 @@ export interface Entry {
   readonly ttlMs?: number;
   /** The member to which it is bound, or an empty string. */
   readonly owner: string;
-  /** What it counts toward limits and pages. */
+  /** What it counts toward the limit of the store, and toward the size of a page. */
   readonly bytes: number;
 }
 
