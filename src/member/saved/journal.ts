@@ -1,4 +1,5 @@
 /** Saves a member: it appends the changes, and replaces the whole text only once those outweigh it. */
+import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { CallError } from '../../server/call-error.ts';
 import type { Identity } from '../identity.ts';
 import type { MemberSettings, Payload } from '../settings.ts';
@@ -103,12 +104,12 @@ export function createJournal(
 
   const listWrites = ({ position }: End) => store.read(position, Infinity, toSent).writes;
 
-  async function append(after: End): Promise<void> {
+  async function append(after: End, writes: Write[]): Promise<void> {
     const changed =
       after.fields === describeFields() ? {} : { ...readOwner(), cluster: identity.snapshot() };
     const added = gaps.list();
     const changes = {
-      writes: listWrites(after).map(toSavedWrite),
+      writes: writes.map(toSavedWrite),
       gaps: added.length > 0 ? added.map(toSavedGap) : undefined,
       floor: store.floor() > after.floor ? store.floor() : undefined,
       ranMs: Math.floor(performance.now() - after.time),
@@ -120,16 +121,19 @@ export function createJournal(
 
   async function write(): Promise<void> {
     if (end === null || medium.append === undefined) return replace();
-    const size = listWrites(end).reduce((sum, { value = '' }) => sum + value.length, 0);
+    const writes = listWrites(end);
+    const size = writes.reduce((sum, { value = '' }) => sum + value.length, 0);
     if (size < room)
-      return append(end).catch((error) => (isDiskFull(error) ? Promise.reject(error) : replace()));
+      return append(end, writes).catch((error) =>
+        isDiskFull(error) ? Promise.reject(error) : replace(),
+      );
     try {
       await replace();
     } catch (error) {
       if (!isDiskFull(error)) throw error;
       // The disk may have room for the line, if not for a second copy.
       room = 2 * Math.max(size, MIN_APPENDED);
-      await append(end);
+      await append(end, listWrites(end));
     }
   }
 
