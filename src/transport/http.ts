@@ -21,7 +21,7 @@ import {
 /** The path of an exchange, after a node's URL. */
 export const EXCHANGE_PATH = '/gossip.v1.NeighborService/Exchange';
 /** A plain reply has a name and a number, or an error message. */
-const MAX_PLAIN_BYTES = 4096;
+const MAX_PLAIN_REPLY_BYTES = 4096;
 /** The statuses below 500 that can follow a request that was processed: a timeout, and a canceled call. */
 const INTERRUPTED_STATUSES = [408, 499];
 const PUBLIC_FETCH_FLAG = 'global_fetch_strictly_public';
@@ -123,7 +123,11 @@ export function createHttpTransport(
         const request = { headers, body, signal };
         const response = await post(endpoint, request, isSealed);
         if ('unsent' in response) return fail('unreachable', response.unsent);
-        const text = await readText(response, isSealed ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES, allow);
+        const text = await readText(
+          response,
+          isSealed ? MAX_SEALED_BYTES : MAX_PLAIN_REPLY_BYTES,
+          allow,
+        );
         const tokenAdvice = isSealed ? adviseOnToken(nameOption) : undefined;
         return toReply(endpoint.url, response.status, text, tokenAdvice);
       } catch (error) {
@@ -165,7 +169,7 @@ function toReply(url: string, status: number, text: string, tokenAdvice?: string
       return { kind: 'reply', message: json as PeerMessage };
     const reason = isSealed
       ? 'its answer was not a sealed message'
-      : `its answer was not a name and an int32 in at most ${MAX_PLAIN_BYTES} bytes`;
+      : `its answer was not a name and an int32 in at most ${MAX_PLAIN_REPLY_BYTES} bytes`;
     return { kind: 'lost', reason };
   }
   const { code, message } = toRecord(json);

@@ -57,19 +57,23 @@ export function createClock(
       const [partner, failure] = [...member.failures].at(-1) ?? [];
       return failure ? describeSilence(node.name, partner!, failure.reason) : '';
     },
-    inspectClock: () => ({
-      periodMs: period ?? undefined,
-      missedTurns: turns.missed % COUNT_MODULUS,
-      changedAtMs: node.changedAt(),
-      strategyProblem: node.failure() || undefined,
-      extraTurns: member.countBroadcasts() % COUNT_MODULUS,
-      entries: member.entries.count().values,
-      tombstones: member.entries.count().tombstones,
-      entryBytes: member.entries.count().bytes,
-      writes: member.countWrites() % COUNT_MODULUS,
-      members: settings.join && countPresent(member.members.count()),
-      memberStatuses: member.members.count(),
-    }),
+    inspectClock() {
+      const { values, tombstones, bytes } = member.entries.count();
+      const statuses = member.members.count();
+      return {
+        periodMs: period ?? undefined,
+        missedTurns: turns.missed % COUNT_MODULUS,
+        changedAtMs: node.changedAt(),
+        strategyProblem: node.failure() || undefined,
+        extraTurns: member.countBroadcasts() % COUNT_MODULUS,
+        entries: values,
+        tombstones,
+        entryBytes: bytes,
+        writes: member.countWrites() % COUNT_MODULUS,
+        members: settings.join && countPresent(statuses),
+        memberStatuses: statuses,
+      };
+    },
     answer(message) {
       const reply = member.answer(message);
       // The built-in transports log a refusal themselves.
