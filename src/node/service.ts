@@ -57,7 +57,7 @@ export async function createService(
     }
   }
 
-  function write(apply: (entries: Entries) => void): Promise<void> {
+  function write(apply: (entries: Entries) => void | Promise<void>): Promise<void> {
     const applyNow = () => apply(controller.entries);
     return change(() => controller.waitToWrite()?.then(applyNow) ?? applyNow());
   }

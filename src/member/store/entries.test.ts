@@ -182,6 +182,24 @@ testCluster('deletes by a prefix only if that is unambiguous', async ({ embed })
   assert.is(a.entries().size, 0);
 });
 
+testCluster(
+  'a large delete by prefix lets calls through, and spares their keys',
+  async ({ embed }) => {
+    const a = await embed('a');
+    const keys = Array.from({ length: 10_001 }, (_, index) => `p/${10_000 + index}`);
+    await a.write({ puts: keys.slice(1).map((key) => ({ key, value: 'old' })) });
+    await a.put(keys[0], 'old');
+    const refusal = await errorOf(a.write({ deletes: [{ prefix: 'p/' }] }));
+    assert.match(refusal.message, 'cover more than 10,000 keys');
+    const deleting = a.delete({ prefix: 'p/' });
+    await new Promise((resolve) => setTimeout(resolve));
+    assert.is(a.get(keys.at(-1)), 'old');
+    await a.put(keys.at(-1), 'new');
+    await deleting;
+    assert.equal([...a.entries()], [[keys.at(-1), 'new']]);
+  },
+);
+
 testCluster('a write needs an open node that has a period', async ({ embed }) => {
   const a = await embed('a');
   await a.close();

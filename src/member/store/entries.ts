@@ -9,6 +9,7 @@ import {
   type Batch,
   checkBatch,
   checkDelete,
+  checkDeletedCount,
   checkFields,
   checkKey,
   checkPut,
@@ -23,13 +24,20 @@ import { measureWrite, type Slot } from './write.ts';
 /** The size of all values at which a node refuses to grow them. A storage without `append` gets them all for each write. */
 export const MAX_STORE_BYTES = 16 * 1024 * 1024;
 
+/** The keys that a delete by prefix takes at a time. */
+const DELETE_SLICE = 1000;
+
 /** What a call will write under each key. A delete has no value. */
 type Plan = Map<string, { readonly value?: string; readonly lifetime?: Lifetime }>;
 
 /** Methods throw `CallError`s, and then have changed nothing. A member that is stopping refuses writes. */
 export interface Entries extends Pick<View, 'get' | 'list' | 'watch'> {
   put(key: string, value: string, options?: PutOptions): void;
-  delete(key: string | Delete): void;
+  /**
+   * Deletes the keys of a prefix in slices, so that calls and probes get through in between. It spares a key that is
+   * written meanwhile, and rejects if the member stops before the last slice.
+   */
+  delete(key: string | Delete): Promise<void>;
   write(batch: Batch): void;
   /** Returns the winning write of a key, which may be a delete. */
   find(key: string): Slot | undefined;
@@ -55,10 +63,26 @@ export function createEntries(
     plan.set(put.key, { value: put.value, lifetime: { ttlMs, owner: put.ephemeral ? name : '' } });
   }
 
-  function planDelete(plan: Plan, request: Delete, path = ''): void {
+  function listKeys(request: Delete, path = ''): string[] {
     const prefix = checkDelete(request, path);
-    for (const key of prefix === undefined ? [request.key!] : view.listHeld(prefix))
-      plan.set(key, {});
+    return prefix === undefined ? [request.key!] : view.listHeld(prefix);
+  }
+
+  function planDelete(plan: Plan, request: Delete, path: string): void {
+    for (const key of listKeys(request, path)) plan.set(key, {});
+    checkDeletedCount(plan.size);
+  }
+
+  async function deleteInSlices(request: Delete): Promise<void> {
+    throwIfStopping(stopping);
+    const position = store.position();
+    for (const [index, key] of listKeys(request).entries()) {
+      if (index > 0 && index % DELETE_SLICE === 0) {
+        await new Promise((resolve) => setTimeout(resolve));
+        throwIfStopping(stopping);
+      }
+      if ((store.slots.get(key)?.position ?? 0) <= position) store.write(key);
+    }
   }
 
   function checkRoom(plan: Plan): void {
@@ -99,7 +123,7 @@ export function createEntries(
         checkFields('options', options, ['ttl', 'ephemeral']);
         planPut(plan, { ...options, key, value });
       }),
-    delete: (key) => apply((plan) => planDelete(plan, isRecord(key) ? key : { key })),
+    delete: (key) => deleteInSlices(isRecord(key) ? key : { key }),
     write: (batch) =>
       apply((plan) => {
         checkBatch(batch);

@@ -83,6 +83,14 @@ export function checkDelete(request: Delete, path: string): string | undefined {
   return prefix ?? '';
 }
 
+/** @param count the keys that the deletes of a batch cover */
+export function checkDeletedCount(count: number): void {
+  if (count > MAX_CHANGES)
+    throw invalid(
+      `the deletes of the batch cover more than ${formatCount(MAX_CHANGES, 'key')}: delete their prefixes in calls of their own`,
+    );
+}
+
 export function checkKey(key: string, path = ''): void {
   checkText(`${path}key`, key, MAX_KEY_BYTES);
   if (key === '') throw invalid(`${path}key is missing or empty: give one, such as "color"`);

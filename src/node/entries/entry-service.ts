@@ -24,11 +24,11 @@ export function implementEntryService({
     return withStatus(look);
   }
 
-  async function write(apply: () => void, signal: AbortSignal): Promise<object> {
+  async function write(apply: () => unknown, signal: AbortSignal): Promise<object> {
     await waitToWrite()?.catch(throwAsStatus);
     // A caller that gave up during the wait may have written a newer value since.
     signal.throwIfAborted();
-    withStatus(apply);
+    await Promise.resolve(withStatus(apply)).catch(throwAsStatus);
     return {};
   }
 

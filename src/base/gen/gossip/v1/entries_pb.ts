@@ -205,7 +205,7 @@ export const DeleteResponseSchema: GenMessage<DeleteResponse> = /*@__PURE__*/
   messageDesc(file_gossip_v1_entries, 6);
 
 /**
- * At most 10,000 puts and deletes, in at most 4 MiB.
+ * At most 10,000 puts and deletes, in at most 4 MiB. Its deletes may cover at most 10,000 keys.
  *
  * @generated from message gossip.v1.WriteRequest
  */
@@ -426,7 +426,8 @@ export const EntryService: GenService<{
     output: typeof GetResponseSchema;
   },
   /**
-   * Deletes a key, whether or not this node has a value for it, or the keys with a prefix that this node has.
+   * Deletes a key, whether or not this node has a value for it, or the keys with a prefix that this node has. Those go
+   * in slices, so other calls may see a part of them.
    *
    * @generated from rpc gossip.v1.EntryService.Delete
    */
