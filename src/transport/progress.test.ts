@@ -1,5 +1,5 @@
 /** Which exchanges may outlast their deadline. */
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -8,6 +8,7 @@ import { timedTest } from '../server/within.fixture.ts';
 import { createHttpTransport } from './http.ts';
 import { createTcpClient } from './tcp/client.ts';
 import { PROGRESS } from './tcp/messages.ts';
+import { createTcpTransport } from './tcp/tcp.ts';
 
 const SMALL = { name: 'a', sealed: 'AAAA' };
 const LARGE = { name: 'a', sealed: 'A'.repeat(100_000) };
@@ -37,5 +38,14 @@ for (const [size, message, kind] of [
     assert.is(outcome.kind, kind);
   });
 }
+
+timedTest('TCP: a request that is cut short is not blamed on the token', async () => {
+  const logged = Promise.withResolvers();
+  const settings = { neighbors: [], seeds: [], period: 1000, nameOption: String };
+  const own = { peerHost: '127.0.0.1', peerPort: 0, log: logged.resolve };
+  const { port, close } = await createTcpTransport({ ...settings, ...own }).listen('a', () => null);
+  connect(port, '127.0.0.1').end('b:\t~AAAA');
+  assert.is(await logged.promise.finally(close), 'refused a message that was cut short');
+});
 
 test.run();

@@ -48,13 +48,13 @@ const CLOSING_DEADLINE_MS = 500;
  * Creates a server. A connection that sends an invalid message, or none, is closed without a reply. A sealed
  * message that `answer` does not accept gets `REFUSAL`.
  *
- * @param answer returns the reply. For an invalid or truncated message, it gets null and returns null
+ * @param answer returns the reply. For an invalid message, or one that is cut short, it gets null and returns null
  */
 export function createTcpServer(
   answer: (
     message: PeerMessage | null,
     socket: Pick<Socket, 'remoteAddress' | 'localAddress'>,
-    framing: Framing,
+    framing: Framing | 'cut short',
   ) => PeerMessage | null,
   mayKeep = UNLIMITED,
   startMessage = readPlain,
@@ -126,7 +126,7 @@ export function createTcpServer(
     socket.on('close', () => {
       clearTimeout(timer);
       drop(socket);
-      if (read !== null) answer(null, { remoteAddress }, 'none');
+      if (read !== null) answer(null, { remoteAddress }, 'cut short');
     });
     waiting.add(socket);
     if (waiting.size > MAX_NEW_CONNECTIONS) drop(waiting.values().next().value!);

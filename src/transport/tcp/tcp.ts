@@ -111,7 +111,8 @@ export function createTcpTransport(
         if (reply !== null) return reply;
         // A stranger must not choose the address.
         ownHost = before;
-        const problem = describeRefusal(shareToken);
+        const problem =
+          framing === 'cut short' ? 'that was cut short' : describeRefusal(shareToken);
         logThrottled(`refused a message ${problem}`, { from: socket.remoteAddress });
         return null;
       };
