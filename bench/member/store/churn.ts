@@ -46,9 +46,13 @@ export async function measureChurn(folder: string): Promise<void> {
     const written = performance.now();
     members.push(start(3));
     await untilAllHave(ALIVE + KEYS, members);
+    const caughtUp = performance.now();
+    // A put still succeeds, and reaches all.
+    await members[0].ask(`churn ${ALIVE + KEYS} ${ALIVE + KEYS + 100} ${ALIVE}`);
+    await untilAllHave(ALIVE + KEYS + 100, members);
     const seconds = (from: number, to: number) => ((to - from) / 1000).toFixed(1);
     console.log(
-      `a million puts and deletes took ${seconds(begin, written)} s, and the absent member had the same keys ${seconds(written, performance.now())} s after its start`,
+      `a million puts and deletes took ${seconds(begin, written)} s, and the absent member had the same keys ${seconds(written, caughtUp)} s after its start`,
     );
     for (const [index, { ask }] of members.entries()) {
       const { heap, cpuMs } = await ask<State>('weigh');

@@ -26,6 +26,7 @@ import {
 } from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { growHeapWithStore } from './heap.ts';
 
 const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
 const NODE_DEFAULTS = {
@@ -152,7 +153,9 @@ async function serve(
   let code: number;
   try {
     const node = await start(flags, signal);
-    const hasClock = node.nodes?.some(({ controller }) => controller.inspectClock);
+    const members = node.nodes?.filter(({ controller }) => controller.inspectClock) ?? [];
+    const hasClock = members.length > 0;
+    if (hasClock) growHeapWithStore(members);
     // The last save follows the hand-over.
     if (hasClock) extend(HAND_OVER_DEADLINE_MS + SAVE_DEADLINE);
     if (flags.withParent) {
