@@ -7,7 +7,7 @@ import type { Medium } from '../member/saved/saver.ts';
 import type { metricsText } from '../server/telemetry/metrics.ts';
 import { type Algorithms, createAlgorithms, STRATEGY } from '../strategies/algorithms.ts';
 import type { Parameters } from '../strategies/strategy.ts';
-import { createHttpTransport, type HttpTransport, type PostExchange } from '../transport/http.ts';
+import { createHttpTransport, type HttpTransport, type Post } from '../transport/http.ts';
 import { listAddresses } from '../transport/names.ts';
 import type { PeerListener, PeerTransport } from '../transport/transport.ts';
 import { createNodeController, type NodeController } from './controller/controller.ts';
@@ -24,7 +24,7 @@ export interface Platform {
   createTransport?(settings: NodeSettings): PeerTransport;
   /** Looks up a seed for that transport. */
   readonly resolveSeed?: ResolveSeed;
-  readonly postExchange: PostExchange;
+  readonly postExchange: Post;
   openStateFile(settings: NodeSettings): Medium;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Algorithms;

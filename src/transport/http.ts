@@ -30,32 +30,34 @@ const NO_TCP: PeerReply = {
   reason: 'it has no URL, and this node has no TCP port',
 };
 
-export interface ExchangeRequest {
+export interface PostRequest {
+  /** It follows the server's URL. */
+  readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
+  readonly body: string | Uint8Array<ArrayBuffer>;
   readonly signal: AbortSignal;
 }
 
-interface ExchangeResponse {
+export interface PostResponse {
   readonly status: number;
   readonly body: AsyncIterable<Uint8Array> | null;
 }
 
 /**
- * Posts an exchange to a neighbor once, and follows no redirect. It resolves to the reason if the request certainly did
+ * Posts to a server once, and follows no redirect. It resolves to the reason if the request certainly did
  * not arrive, and rejects after any other failure. Connect's clients do not tell these cases apart.
  *
  * @param isSealed whether the request is of no use to another machine, so that it may go to a last known address
  */
-export type PostExchange = (
-  neighbor: Endpoint,
-  request: ExchangeRequest,
+export type Post = (
+  server: Endpoint,
+  request: PostRequest,
   isSealed?: boolean,
-) => Promise<ExchangeResponse | { readonly unsent: string }>;
+) => Promise<PostResponse | { readonly unsent: string }>;
 
 /** Posts with `fetch`, whose errors do not say whether the request was sent. */
-export const postWithFetch: PostExchange = ({ url }, request) =>
-  fetch(url + EXCHANGE_PATH, { ...request, method: 'POST', redirect: 'manual' });
+export const postWithFetch: Post = ({ url }, { path, ...request }) =>
+  fetch(url + path, { ...request, method: 'POST', redirect: 'manual' });
 
 /** 64 kbit/s. A lower rate would keep a large request to a frozen node open for minutes. */
 const SLOW_BYTES_PER_MS = 8;
@@ -74,7 +76,7 @@ export interface HttpTransport extends ConnectedTransport {
  */
 export function createHttpTransport(
   { neighbors, peerToken, nameOption }: PeerSettings,
-  post: PostExchange,
+  post: Post,
   others: ConnectedTransport | null,
   deadline = EXCHANGE_DEADLINE,
 ): HttpTransport {
@@ -120,7 +122,7 @@ export function createHttpTransport(
       });
       try {
         const headers = isSealed ? sealedHeaders : plainHeaders;
-        const request = { headers, body, signal };
+        const request = { path: EXCHANGE_PATH, headers, body, signal };
         const response = await post(endpoint, request, isSealed);
         if ('unsent' in response) return fail('unreachable', response.unsent);
         const text = await readText(
@@ -211,7 +213,7 @@ export function explainStatus(status: number): string {
 
 /** Returns an empty string if the body is too large. */
 async function readText(
-  { body }: ExchangeResponse,
+  { body }: PostResponse,
   maxBytes: number,
   onChunk: (bytes: number) => void,
 ): Promise<string> {
