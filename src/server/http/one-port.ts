@@ -7,6 +7,7 @@ import { type Listening, listenOn } from '../listening.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { patchDenoHttp2 } from './deno-http2.ts';
 import { endRequestWithResponse } from './early-response.ts';
+import { MAX_STREAMS_PER_CONNECTION } from './gate/limits.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
 import { answerInOrder, limitPipelining } from './pipelining.ts';
@@ -32,15 +33,19 @@ const KEEP_ALIVE_MS = 60_000;
 /** The ALPN protocols offered over TLS, in order of preference. */
 const ALPN_PROTOCOLS = ['h2', 'http/1.1'];
 /**
- * The maximum number of concurrent calls per HTTP/2 connection. With a higher limit, a single socket read could deliver
- * so many calls that handling them would block other connections.
+ * The maximum number of concurrent calls per HTTP/2 connection. Clients hold further calls back, so it leaves room beside
+ * the most streams. With a much higher limit, the calls of a single socket read would block other connections.
  */
-const MAX_STREAMS = 32;
+const MAX_CALLS = MAX_STREAMS_PER_CONNECTION + 64;
+/** What a connection may buffer before it refuses calls, in MB. Each stalled stream holds a message of up to 64 KiB. */
+const MAX_SESSION_MB = 32;
 /**
  * The rate limit for canceled calls (stream resets) per connection: a burst size and a rate per second. A connection
  * that exceeds it is closed.
  */
-const RESET_LIMITS = { streamResetBurst: 256, streamResetRate: 128 };
+const RESET_LIMITS = { streamResetBurst: MAX_CALLS, streamResetRate: 128 };
+/** The time between pings, in milliseconds. Proxies commonly close a connection after 60 s of silence. */
+const PING_INTERVAL_MS = 20_000;
 
 /**
  * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens on the port and checks the
@@ -107,13 +112,19 @@ export async function serveOnePort(
     const { createServer } = process.getBuiltinModule('node:http2');
     patchDenoHttp2();
     const server = createServer({
-      settings: { maxConcurrentStreams: MAX_STREAMS },
+      settings: { maxConcurrentStreams: MAX_CALLS },
+      maxSessionMemory: MAX_SESSION_MB,
       ...RESET_LIMITS,
     });
     answerUnlessReset(server, answer);
     server.on('session', (session) => {
       sessions.add(session);
-      session.on('close', () => sessions.delete(session));
+      const ping = () => session.destroyed || session.ping(() => {});
+      const pings = setInterval(ping, PING_INTERVAL_MS).unref();
+      session.on('close', () => {
+        clearInterval(pings);
+        sessions.delete(session);
+      });
       session.on('error', () => session.destroy());
     });
     return server;

@@ -1,5 +1,5 @@
-// grpc-go ADDRESS METHOD CODE: on one channel, makes 40 oversized calls of a method for each of two sizes, which must
-// fail with a status code, and then 100 health checks, which must succeed. A server has 32 streams per connection, and
+// grpc-go ADDRESS METHOD CODE: on one channel, makes 330 oversized calls of a method for each of two sizes, which must
+// fail with a status code, and then 100 health checks, which must succeed. A server has 320 streams per connection, and
 // grpc-go leaves a stream open if the response ends before the request is sent.
 package main
 
@@ -28,7 +28,7 @@ func main() {
 	// Whether the smaller message is sent before the response arrives depends on the machine.
 	for _, size := range []int{200_000, 2_000_000} {
 		oversized := wrapperspb.Bytes(make([]byte, size))
-		for call := 1; call <= 40; call++ {
+		for call := 1; call <= 330; call++ {
 			err := channel.Invoke(context.Background(), method, oversized, &emptypb.Empty{})
 			if status.Code(err).String() != code {
 				log.Fatalf("call %d with %d bytes: got %v, not %s", call, size, err, code)

@@ -12,7 +12,13 @@ import {
   universalResponseToNodeResponse,
 } from '@connectrpc/connect-node';
 import type { AdmittedHandler } from '../gate/gate.ts';
-import { FRAME_PREFIX_BYTES, MAX_SMALL_MESSAGE_BYTES, rejectRequest } from '../gate/message.ts';
+import { MAX_STREAMS_PER_CONNECTION } from '../gate/limits.ts';
+import {
+  FRAME_PREFIX_BYTES,
+  MAX_SMALL_MESSAGE_BYTES,
+  type Rejection,
+  rejectRequest,
+} from '../gate/message.ts';
 import { NOT_FOUND, page, type Site } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
 import { createCompressions } from './compression.ts';
@@ -30,6 +36,7 @@ export function nodeHandler(
     acceptCompression: createCompressions(),
     interceptors: [rejectMalformed],
   });
+  const admitStream = limitStreams();
 
   return async (request, response, message) => {
     const { method, url = '', headers } = request;
@@ -50,6 +57,8 @@ export function nodeHandler(
         const problem = `the message is not a valid ${call.method.input.typeName}`;
         return rejectRequest(request, response, { code: 'invalid_argument', message: problem });
       }
+      if (call.method.methodKind !== 'unary' && !admitStream(response))
+        return rejectRequest(request, response, TOO_MANY_STREAMS);
       const universal = universalRequestFromNodeRequest(request, response, undefined, undefined);
       const body = message === null ? universal.body : createAsyncIterable([message]);
       try {
@@ -64,6 +73,25 @@ export function nodeHandler(
     const { status, type, body } = (isRead && (await page(path, pages))) || NOT_FOUND;
     response.writeHead(status, { 'Content-Type': type });
     response.end(body);
+  };
+}
+
+const TOO_MANY_STREAMS: Rejection = {
+  code: 'resource_exhausted',
+  message: `this connection has ${MAX_STREAMS_PER_CONNECTION} streams: end some, or open another connection`,
+};
+
+/** Returns a function that counts a stream until it ends, unless its connection has too many. They would block all its calls. */
+function limitStreams(): (response: Parameters<AdmittedHandler>[1]) => boolean {
+  const counts = new WeakMap<object, number>();
+  return (response) => {
+    const session = 'stream' in response ? response.stream.session : undefined;
+    if (session === undefined) return true;
+    const count = counts.get(session) ?? 0;
+    if (count === MAX_STREAMS_PER_CONNECTION) return false;
+    counts.set(session, count + 1);
+    response.on('close', () => counts.set(session, counts.get(session)! - 1));
+    return true;
   };
 }
 

@@ -19,6 +19,7 @@ import {
   type ServerReflectionRequest,
 } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { MAX_TIMER_DELAY_MS } from '../../../base/runtime/max-timer-delay.ts';
+import { pause } from '../../../base/runtime/pause.ts';
 
 /** How often `Watch` looks at a status, in milliseconds. */
 const WATCH_INTERVAL = 250;
@@ -69,7 +70,7 @@ function healthService(
     },
     async *watch({ service }, { signal }) {
       const ended = AbortSignal.any([stopping, signal]);
-      for (let sent: Status | undefined; ; await sleep(interval, ended)) {
+      for (let sent: Status | undefined; ; await pause(interval, ended)) {
         signal.throwIfAborted();
         const isLast = stopping.aborted;
         const status = await findStatus(service);
@@ -78,19 +79,6 @@ function healthService(
         sent = status;
       }
     },
-  });
-}
-
-/** Ends early if the signal aborts. Edge runtimes lack node:timers. */
-function sleep(delay: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(wake, signal.aborted ? 0 : delay);
-    signal.addEventListener('abort', wake);
-    function wake(): void {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', wake);
-      resolve();
-    }
   });
 }
 

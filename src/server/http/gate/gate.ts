@@ -144,6 +144,7 @@ export function createGate(
     if (isOver) return;
     if (message !== null && 'code' in message) return rejectRequest(request, response, message);
     call?.received();
+    if (deadline < Infinity && (await hasHungUp(request))) return void response.destroy();
     await pace(closed);
     if (isOver) return;
     const remainingMs = deadline - performance.now();
@@ -151,6 +152,17 @@ export function createGate(
     if (remainingMs < Infinity) writeTimeout(request.headers, remainingMs);
     await answer(request, response, message);
   };
+}
+
+/**
+ * Whether an HTTP/1.1 caller has given up while its call waited in the socket, as when this process was frozen. It may
+ * have written a newer value elsewhere since. The end of the connection shows only in the next poll of the event loop.
+ * A caller without a deadline may end its side of the connection, and still wait for the response.
+ */
+async function hasHungUp({ httpVersionMajor, socket }: HttpRequest): Promise<boolean> {
+  if (httpVersionMajor !== 1) return false;
+  await new Promise((resolve) => setImmediate(setImmediate, resolve));
+  return socket.readableEnded || socket.destroyed;
 }
 
 /** Returns the rejection for a caller that has no valid certificate for the role. */

@@ -6,6 +6,9 @@ export const GATE_LIMITS = {
   patience: 10_000,
 };
 
+/** The most streaming calls on one HTTP/2 connection. */
+export const MAX_STREAMS_PER_CONNECTION = 256;
+
 /** The methods whose one message may exceed the usual 64 KiB, by path, each with its limit in bytes. */
 export type MessageLimits = Readonly<Record<string, number>>;
 
