@@ -3,8 +3,8 @@
 import { createClient } from '@connectrpc/connect';
 import { createGrpcWebTransport } from '@connectrpc/connect-web';
 import { GossipError } from 'gossip';
-import { Gossip, NodeService, type node } from 'gossip/client';
-import { createNodeService, readNodeOptions } from 'gossip/service';
+import { connect, Gossip, NodeService, type node } from 'gossip/client';
+import { createMemoryTransport, createNodeService, readNodeOptions } from 'gossip/service';
 
 function expect(what: string, isTrue: boolean): void {
   if (!isTrue) throw new Error(`expected: ${what}`);
@@ -25,7 +25,23 @@ expect('an exchange over TCP', `${state?.history}` === '7,3');
 expect('typed messages', state?.values === undefined);
 expect('metrics', (await fetch('http://a/metrics')).ok);
 
+const member = await createNodeService({
+  name: 'm',
+  join: ['m'],
+  period: '50ms',
+  token: 't',
+  transport: createMemoryTransport(),
+});
+const client = connect('https://m', {
+  token: 't',
+  fetch: (url, init) => member.fetch(new Request(url, init)),
+});
+await client.put('k', 'v');
+expect('a mirror', (await client.mirror()).get('k') === 'v');
+await Promise.all([client.close(), member.close()]);
+
 for (const fail of [
+  () => client.get(''),
   async () => readNodeOptions({}),
   // @ts-expect-error The name is required.
   () => createNodeService({ neighbors: ['a'] }),

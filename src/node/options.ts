@@ -1,4 +1,5 @@
-import type { MemberChange, MemberInfo } from '../member/membership/member-list.ts';
+import type { EntryInfo, LastingMethods } from '../client/lasting.ts';
+import type { MemberInfo } from '../member/membership/member-list.ts';
 import type { NodeStorage } from '../member/saved/saver.ts';
 import type { Batch, Delete, PutOptions } from '../member/store/requests.ts';
 import type { Measure, Strategy } from '../strategies/strategy.ts';
@@ -84,6 +85,8 @@ export interface NodeServiceOptions {
    * fetch handler refuses `OfferValue`, `EntryService` and `MemberService`, and with a period, `StopApplication`.
    */
   readonly token?: string;
+  /** A second token for that header, which lets a caller only read and watch entries and members. It needs `token`. */
+  readonly readToken?: string;
   /**
    * The secret that all nodes share. It authorizes only exchanges. A node with a `period` seals its messages with it, and
    * needs it beyond loopback and for URLs. One without sends it in exchanges over HTTP, and needs it if it has `token`.
@@ -117,7 +120,7 @@ export interface NodeServiceOptions {
  * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries, tags and
  * statuses need a period. Writes of entries first wait up to 7 s for `ready`, and then reject likewise.
  */
-export interface EmbeddedNode {
+export interface EmbeddedNode extends LastingMethods {
   /** Answers calls in gRPC-web and Connect, and /healthz and /readyz. On Node and Deno, it also answers /metrics. */
   readonly fetch: (request: Request) => Promise<Response>;
   /**
@@ -142,17 +145,12 @@ export interface EmbeddedNode {
   readonly write: (batch: Batch) => Promise<void>;
   /** Returns a copy of the entries, or of those whose keys begin with a prefix, in the order of their keys. */
   readonly entries: (prefix?: string) => Map<string, string>;
+  /** Returns the same entries with their TTLs and owners. */
+  readonly listEntries: (prefix?: string) => EntryInfo[];
   /** Returns the sorted names of the members that are alive or suspect. In a graph, those are this node and its neighbors. */
   readonly members: () => string[];
   /** Returns all members that this node knows, also those that have failed or left, in the order of their names. */
   readonly listMembers: () => MemberInfo[];
-  /**
-   * Yields the current members, and then each change. It ends when the node closes or the signal aborts, and throws
-   * `failed` if its reader falls 16,384 changes behind.
-   */
-  readonly watchMembers: (options?: {
-    readonly signal?: AbortSignal;
-  }) => AsyncIterable<MemberChange>;
   /** Replaces all tags of this node, until it restarts. Rejects with `input` if they are invalid. */
   readonly setTags: (tags: Readonly<Record<string, string>>) => Promise<void>;
   /** Returns the current value. */

@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import module from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nameDefaultFile } from '../member/saved/state-file-names.ts';
@@ -19,12 +20,12 @@ import type { SocketBudget } from '../transport/tcp/budget.ts';
 import { findCallerHost } from '../transport/tcp/tcp.ts';
 import { rejectManualPeriod } from './clock/period.ts';
 import type { NodeController } from './controller/controller.ts';
+import { type Audience, findRole } from './entries/access.ts';
 import { listMessageLimits } from './message-limits.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { checkStateFile, openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { type NodeSettings, resolveOptions } from './settings.ts';
-import type { Audience } from './site.ts';
 
 /** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
 const STOP_DEADLINE = 8000;
@@ -79,6 +80,7 @@ export async function serveNode(
   );
   const opened = await openNode(settings, platform);
   const address = { host: host ?? findCallerHost(settings), port: options.port };
+  const audience = findAudience(address.host, credentials);
   const stopped = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
   let web: OnePort | undefined;
@@ -101,6 +103,11 @@ export async function serveNode(
     log('stopped');
   }
 
+  /** The gate makes room by cutting the calls of others, but never an owner's watch. */
+  const isOwner = (headers: IncomingHttpHeaders) =>
+    settings.period !== undefined &&
+    findRole(settings, audience, (name) => headers[name]?.toString()) === 'owner';
+
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
   async function load(): Promise<HttpHandler> {
     const { withDirectCalls } = await import('./steps/direct-calls.ts');
@@ -121,7 +128,7 @@ export async function serveNode(
       limits: listMessageLimits(settings),
       judge: ({ headers }) =>
         rejectForeignPage(headers, { host: address.host, credentials, allowOrigins }) ??
-        'unauthenticated',
+        (isOwner(headers) ? 'authenticated' : 'unauthenticated'),
     };
     const gate = createGate(rules, withDirectCalls(opened, callConnect));
     return (request, response) => {
@@ -136,9 +143,7 @@ export async function serveNode(
     const { nodeHandler } = await import('../server/http/connect/index.ts');
     module.flushCompileCache?.();
     const stopApplication = (): void => void stop().then(stopped.resolve, stopped.reject);
-    return nodeHandler(
-      createNodeSite(opened, stopApplication, findAudience(address.host, credentials)),
-    );
+    return nodeHandler(createNodeSite(opened, stopApplication, audience));
   }
 
   try {

@@ -1,12 +1,16 @@
 import { GossipError, inputError } from '../base/errors/index.ts';
-import { isPresent, type MemberChange } from '../member/membership/member-list.ts';
+import type { Log } from '../base/log.ts';
+import { createLastingMethods, type LastingMethods } from '../client/lasting.ts';
+import { isPresent } from '../member/membership/member-list.ts';
 import type { Entries } from '../member/store/entries.ts';
-import { CallError } from '../server/call-error.ts';
+import { forProgram, throwForProgram } from '../server/call-error.ts';
 import { fetchHandler } from '../server/http/connect/fetch.ts';
 import { createAlgorithms } from '../strategies/algorithms.ts';
 import { postWithFetch } from '../transport/http.ts';
 import type { NodeController } from './controller/controller.ts';
-import { followMembers } from './members/member-service.ts';
+import { createEntryFeed, toEntryInfo } from './entries/entry-service.ts';
+import type { Feed } from './entries/feed.ts';
+import { createMemberFeed } from './members/member-service.ts';
 import { checkStateFile, openNode, type Platform } from './open-node.ts';
 import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { checkValue, resolveOptions } from './settings.ts';
@@ -68,13 +72,8 @@ export async function createService(
     return change(() => controller.offer(value));
   }
 
-  function read<Result>(look: (entries: Entries) => Result): Result {
-    try {
-      return look(controller.entries);
-    } catch (cause) {
-      throwForProgram(cause);
-    }
-  }
+  const read = <Result>(look: (entries: Entries) => Result) =>
+    forProgram(() => look(controller.entries));
 
   async function gossip(): Promise<void> {
     await change(controller.takeTurn);
@@ -92,6 +91,7 @@ export async function createService(
   const fetch = fetchHandler(createNodeSite(opened, stop, 'anyone'));
   controller.start();
   return {
+    ...createLasting(controller, write, settings.log),
     fetch,
     close,
     offer,
@@ -105,6 +105,7 @@ export async function createService(
     get: (key) => read((entries) => entries.get(key))?.value,
     entries: (prefix = '') =>
       read(({ list }) => new Map(list(prefix).map(({ key, value }) => [key, value]))),
+    listEntries: (prefix = '') => read(({ list }) => [...list(prefix).map(toEntryInfo)]),
     members() {
       if (settings.period === undefined)
         return [settings.name, ...controller.node.neighbors()].sort();
@@ -114,28 +115,37 @@ export async function createService(
         .map(({ name }) => name);
     },
     listMembers: () => read(controller.members.list),
-    watchMembers: ({ signal } = {}) => watchMembers(controller, signal),
     setTags: (tags) => change(() => controller.members.setTags(tags)),
   };
 }
 
-/** Ends when the signal aborts, or the node closes. */
-async function* watchMembers(
+function createLasting(
   controller: NodeController,
-  left = new AbortController().signal,
-): AsyncGenerator<MemberChange> {
-  try {
-    for await (const change of followMembers(controller, left))
-      if (change !== 'synced') yield change;
-  } catch (cause) {
-    if (!left.aborted && !controller.stopping.aborted) throwForProgram(cause);
-  }
+  write: (apply: (entries: Entries) => void | Promise<void>) => Promise<void>,
+  log: Log,
+): LastingMethods {
+  const entryFeed = createEntryFeed(controller);
+  const memberFeed = createMemberFeed(controller);
+  return createLastingMethods({
+    async *watch(prefix, signal) {
+      await controller.waitToRead()?.catch(throwForProgram);
+      for await (const change of readFeed(entryFeed(prefix, signal)))
+        yield change === 'synced' ? change : { key: change.key, value: change.value };
+    },
+    watchMembers: (signal) => readFeed(memberFeed('', signal)),
+    put: ({ key, value, ttl }) => write((entries) => entries.put(key, value, { ttl })),
+    delete: (key) => write((entries) => entries.delete(key)),
+    closed: controller.stopping,
+    onError: ({ message }) => log(message),
+  });
 }
 
-function throwForProgram(cause: unknown): never {
-  if (!(cause instanceof CallError)) throw cause;
-  const isInput = cause.status === 'InvalidArgument' || cause.status === 'FailedPrecondition';
-  throw new GossipError(isInput ? 'input' : 'failed', cause.message, { cause });
+async function* readFeed<Item>(items: ReturnType<Feed<Item>>): AsyncGenerator<Item | 'synced'> {
+  try {
+    for await (const item of items) if (item !== 'heartbeat') yield item;
+  } catch (cause) {
+    throwForProgram(cause);
+  }
 }
 
 /** The platform of runtimes that have only web APIs. */

@@ -24,7 +24,7 @@ import { guardLog } from './log.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { findTokenProblems } from './tokens.ts';
 
-const TOKENS = ['token', 'peerToken', 'acceptedPeerToken'] as const;
+const TOKENS = ['token', 'readToken', 'peerToken', 'acceptedPeerToken'] as const;
 const ALTERNATIVES = [
   ['strategies', 'strategyDirectory'],
   ['storage', 'stateFile'],
@@ -88,7 +88,7 @@ export function validateOptions<Options extends NodeServiceOptions>(
   const nameOption = resolveNameOption(given);
   const problems: string[] = [];
   const reject = (problem: string): void => void problems.push(problem);
-  const options: Options & { token?: string; peerToken?: string; acceptedPeerToken?: string } = {
+  const options: Options & { [Key in (typeof TOKENS)[number]]?: string } = {
     ...given,
   };
   for (const key of TOKENS) {
@@ -142,6 +142,10 @@ const integer = (minimum: number, maximum: number): Check =>
 function checkPort(input: unknown): string | null {
   if (!isServiceLink(input)) return integer(0, 65535)(input);
   return `is ${formatInput(input)}, which Kubernetes sets for a Service of that name: set it to a port number, or set enableServiceLinks: false in the pod's spec`;
+}
+
+function checkToken(input: unknown): string | null {
+  return isText(input) ? null : 'is empty or not a string: it must be the token';
 }
 
 function checkPeerToken(input: unknown): string | null {
@@ -226,7 +230,8 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   ),
   allowOrigins: listOf('origins, such as http://localhost:8080', (item) => isOrigin(`${item}`)),
   // A token must not appear in a message.
-  token: (input) => (isText(input) ? null : 'is empty or not a string: it must be the token'),
+  token: checkToken,
+  readToken: checkToken,
   peerToken: checkPeerToken,
   acceptedPeerToken: checkPeerToken,
   peerInsecure: BOOLEAN,

@@ -18,11 +18,11 @@ import {
 import { isName } from '../base/schema/index.ts';
 import type { FetchSite } from '../server/http/connect/fetch.ts';
 import { standardServices } from '../server/http/connect/standard-services.ts';
-import { isProxied } from '../server/http/gate/proxies.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../server/token.ts';
 import { adviseOnToken, MAX_SEALED_BYTES } from '../transport/transport.ts';
 import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
+import { type Audience, findRole, type Role } from './entries/access.ts';
 import { implementEntryService } from './entries/entry-service.ts';
 import { implementMemberService } from './members/member-service.ts';
 import { listMessageLimits, MAX_BATCH_BYTES } from './message-limits.ts';
@@ -35,9 +35,6 @@ import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 const SEALED_SIZE = { readMaxBytes: MAX_SEALED_BYTES };
 /** By default, Connect drops an unknown field, so a `Put` with a `ttl` would succeed, and last forever. */
 const STRICT_JSON = { jsonOptions: { ignoreUnknownFields: false } };
-
-/** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
-export type Audience = 'anyone' | 'loopback' | 'certified';
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
@@ -52,27 +49,9 @@ export function createNodeSite(
   audience: Audience,
 ): FetchSite {
   const { controller, platform, settings } = opened;
-  const { name, token, period, pathPrefix, allowOrigins = [] } = settings;
+  const { name, period, pathPrefix, allowOrigins = [] } = settings;
 
-  function requestGate({ requestHeader }: HandlerContext): void {
-    if (token === undefined || tokensMatch(token, requestHeader.get(TOKEN_HEADER) ?? '')) return;
-    throw new ConnectError(
-      `this node requires its token: send it in the header ${TOKEN_HEADER}`,
-      Code.Unauthenticated,
-    );
-  }
-
-  /** Offers, entries and the stop of a lasting node cannot be undone, so unlike a run, they are never open to a network. */
-  function admitOwner(context: HandlerContext): void {
-    requestGate(context);
-    if (token !== undefined || audience === 'certified') return;
-    if (audience === 'loopback' && !isProxied((header) => context.requestHeader.has(header)))
-      return;
-    throw new ConnectError(
-      `other machines may reach this node, so ${context.method.name} needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
-      Code.PermissionDenied,
-    );
-  }
+  const { requestGate, admitReader, admitOwner } = createGates(settings, audience);
 
   function stopApplication(): object {
     stop();
@@ -114,7 +93,7 @@ export function createNodeSite(
         router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(controller), options);
       const guarded = { requestGate: admitOwner, ...saving };
-      const owned = { requestGate: admitOwner, ...reading };
+      const readable = { requestGate: admitReader, ...reading, ...STRICT_JSON };
       router.rpc(Gossip.method.stopApplication, stopApplication, {
         requestGate: stopGate,
         ...reading,
@@ -127,7 +106,7 @@ export function createNodeSite(
       router.service(NewsService, implementNewsService(controller), guarded);
       const batched = period === undefined ? {} : { readMaxBytes: MAX_BATCH_BYTES };
       const entries = implementEntryService(controller);
-      router.service(EntryService, entries, { ...owned, ...STRICT_JSON });
+      router.service(EntryService, entries, readable);
       router.rpc(EntryService.method.delete, entries.delete, { ...guarded, ...STRICT_JSON });
       router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized, ...STRICT_JSON });
       router.rpc(EntryService.method.write, entries.write, {
@@ -135,9 +114,11 @@ export function createNodeSite(
         ...batched,
         ...STRICT_JSON,
       });
-      router.service(MemberService, implementMemberService(controller), {
-        ...owned,
-        ...STRICT_JSON,
+      const members = implementMemberService(controller);
+      router.service(MemberService, members, readable);
+      router.rpc(MemberService.method.setTags, members.setTags, {
+        ...readable,
+        requestGate: admitOwner,
       });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => void admitNeighbor(settings, context),
@@ -155,6 +136,37 @@ export function createNodeSite(
     allowOrigins,
     pathPrefix,
     limits: listMessageLimits(settings),
+  };
+}
+
+/** Returns the gates of a run, which is open to anyone without a token, of reading entries and members, and of the rest. */
+function createGates(settings: NodeSettings, audience: Audience) {
+  const { token, nameOption } = settings;
+
+  function admit({ requestHeader, method }: HandlerContext, ...admitted: Role[]): void {
+    const role = findRole(settings, audience, (name) => requestHeader.get(name) ?? undefined);
+    if (admitted.includes(role)) return;
+    if (role === 'reader')
+      throw new ConnectError(
+        `${nameOption('readToken')} only lets a caller read entries and members: for ${method.name}, send ${nameOption('token')}`,
+        Code.PermissionDenied,
+      );
+    if (token !== undefined)
+      throw new ConnectError(
+        `this node requires its token: send it in the header ${TOKEN_HEADER}`,
+        Code.Unauthenticated,
+      );
+    throw new ConnectError(
+      `other machines may reach this node, so ${method.name} needs a token: start the node with ${nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
+      Code.PermissionDenied,
+    );
+  }
+
+  const admitOwner = (context: HandlerContext) => admit(context, 'owner');
+  return {
+    requestGate: token === undefined ? () => {} : admitOwner,
+    admitReader: (context: HandlerContext) => admit(context, 'owner', 'reader'),
+    admitOwner,
   };
 }
 

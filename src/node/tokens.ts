@@ -1,4 +1,4 @@
-/** Which tokens a node needs for its exchanges. */
+/** Which tokens a node needs, and which must differ. */
 import { isLoopback } from '../server/address.ts';
 import { usesTls } from '../server/endpoint.ts';
 import { type Contacts, isLocalNode, listAddresses } from '../transport/names.ts';
@@ -16,8 +16,18 @@ export function* findTokenProblems(options: Options, nameOption: NameOption): Ge
     if (options[key] !== undefined && options[key] === options.token)
       yield `${nameOption(key)} equals ${nameOption('token')}, so every neighbor could control this node: use two different tokens`;
   }
+  if (options.readToken !== undefined) yield* findForReaders(options, nameOption);
   const find = options.period === undefined ? findWithoutPeriod : findWithPeriod;
   yield* find(options, nameOption);
+}
+
+function* findForReaders(options: Options, nameOption: NameOption): Generator<string> {
+  if (options.token === undefined)
+    yield `${nameOption('readToken')} needs ${nameOption('token')}, without which callers on this machine can also write: set both`;
+  for (const key of ['token', 'peerToken', 'acceptedPeerToken'] as const) {
+    if (options[key] === options.readToken)
+      yield `${nameOption('readToken')} equals ${nameOption(key)}, so every reader could write: use two different tokens`;
+  }
 }
 
 function* findWithoutPeriod(options: Options, nameOption: NameOption): Generator<string> {

@@ -114,6 +114,11 @@ export const NODE_VARIABLES = z.object({
     text,
     'The token that the node requires from its callers. Default: none, and `OfferValue`, `EntryService`, `MemberService` and, with a period, `StopApplication` work only if the node listens on loopback.',
   ),
+  READ_TOKEN: sets(
+    'readToken',
+    text.transform((given) => given || undefined),
+    'A token that lets a caller read and watch entries and members, and nothing else. It needs `GOSSIP_TOKEN`, and must differ from the other tokens.',
+  ),
   PEER_TOKEN: sets(
     'peerToken',
     text,

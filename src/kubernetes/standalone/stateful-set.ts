@@ -125,6 +125,7 @@ function buildEnvironment({ name, variables }: StandaloneCluster): Json<V1EnvVar
     { name: 'STATE_FILE', value: `${STATE_FOLDER}/state.json` },
     { name: 'NODE_OPTIONS', value: nodeOptions(MEMORY.limit) },
     fromSecret('GOSSIP_TOKEN'),
+    fromSecret('READ_TOKEN', true),
     fromSecret('PEER_TOKEN'),
     fromSecret('ACCEPTED_PEER_TOKEN', true),
   ];

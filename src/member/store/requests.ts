@@ -6,7 +6,7 @@ import { CallError } from '../../server/call-error.ts';
 import { MEMBER_PREFIX } from './write.ts';
 
 const MAX_KEY_BYTES = 1024;
-const MAX_VALUE_BYTES = 64 * 1024;
+export const MAX_VALUE_BYTES = 64 * 1024;
 const MAX_TTL_HOURS = 87_600;
 /** Of one batch, which holds all other calls up. */
 const MAX_CHANGES = 10_000;
@@ -64,7 +64,7 @@ export function checkPut({ key, value, ttl, ephemeral = false }: Put, path: stri
   const ttlMs = typeof ttl === 'string' ? (parseAmount(ttl, 'duration') ?? 0) / 1000 : 0;
   if (ttlMs >= 1 && ttlMs <= MAX_TTL_HOURS * 3_600_000) return Math.ceil(ttlMs);
   throw invalid(
-    `${path}ttl is ${typeof ttl === 'string' ? quoted(ttl) : 'no string'}: give a duration in ms, s, m or h, such as "30s" or "24h", from "1ms" to "${MAX_TTL_HOURS}h", or leave it out`,
+    `${path}ttl is ${typeof ttl === 'string' ? quoted(ttl) : 'no string'}: give a duration in ms, s, m or h, such as "30s" or "24h", from "1ms" to "${MAX_TTL_HOURS}h"`,
   );
 }
 

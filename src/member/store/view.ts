@@ -16,7 +16,10 @@ export interface Entry {
 }
 
 /** It has no value if the entry is gone. */
-export type Change = Pick<Entry, 'key' | 'bytes'> & { readonly value?: string };
+export interface Change {
+  readonly key: string;
+  readonly value?: string;
+}
 
 export interface View {
   size(): number;
@@ -48,7 +51,7 @@ export function createView(store: Store, owners: Owners): View {
     else hidden.add(key);
     const hasChanged = shows ? shown.set(key, slot) || isNew : shown.delete(key);
     if (!hasChanged && !(isNew && value === undefined)) return;
-    const change = { key, value: shows ? value : undefined, bytes: slot.bytes };
+    const change = { key, value: shows ? value : undefined };
     for (const listener of listeners) listener(change);
   }
 

@@ -183,28 +183,28 @@ testCluster('List has each key once, in pages that a gRPC client accepts', async
   }
 });
 
-testCluster('Watch drops what a slow reader has not taken, and ends it', async ({ serve }) => {
+testCluster('Watch gives a slow reader only the latest value', async ({ serve }) => {
   const node = await serve('a');
   const { entries } = node.controller;
   const next = watch(overGrpc(node));
   assert.is(await next(), 'synced');
   for (let index = 0; index < 300; index++) entries.put('k', LARGEST);
-  assert.is((await errorOf(next())).code, Code.ResourceExhausted);
+  entries.put('k', 'last');
+  assert.equal(await next(), ['k', 'last']);
 });
 
 testCluster('Watch does not keep the first entries for a slow reader', async ({ embed }) => {
   await embed('b');
   const node = await embed('a', { token: 'secret' });
-  for (let index = 0; index < 100; index++) await node.put(`${index}`, 'old');
+  const keys = Array.from({ length: 100 }, (_, index) => `${index}`);
+  const putAll = (value) => node.write({ puts: keys.map((key) => ({ key, value })) });
+  await putAll('old');
   const next = watch(overHandler(node));
-  await next();
-  await Promise.all(Array.from({ length: 300 }, () => node.put('k', LARGEST)));
-  let count = 0;
-  const readAll = async () => {
-    while (await next()) count++;
-  };
-  assert.is((await errorOf(readAll())).code, Code.ResourceExhausted);
-  assert.ok(count < 50, `${count}`);
+  const listed = [await next()];
+  await putAll('new');
+  while (listed.at(-1) !== 'synced') listed.push(await next());
+  assert.is(listed.length, 101);
+  assert.ok(listed.filter(([, value]) => value === 'old').length < 50);
 });
 
 testCluster('entries and the stop need a token, except on loopback', async ({ serve, embed }) => {

@@ -3,18 +3,16 @@ import type { MemberService } from '../../base/gen/gossip/v1/members_pb.ts';
 import type { MemberChange } from '../../member/membership/member-list.ts';
 import { throwIfStopping } from '../../server/call-error.ts';
 import type { NodeController } from '../controller/controller.ts';
-import { followChanges } from '../entries/changes.ts';
+import { createFeed, type Feed } from '../entries/feed.ts';
+import { streamFeed } from '../entries/stream-feed.ts';
 import { throwAsStatus, withStatus } from '../steps/statuses.ts';
 
-/** The changes that a reader may fall behind: eight for each member of the largest cluster. */
-const MAX_LAG = 16_384;
-
-/** Yields the current members, `synced`, and then each change. It throws as `followChanges` does. */
-export function followMembers(
-  { members: { list, watch }, stopping }: NodeController,
-  left: AbortSignal,
-): AsyncGenerator<MemberChange | 'synced'> {
-  return followChanges('members', { list, watch, weigh: () => 1, maxLag: MAX_LAG }, left, stopping);
+export function createMemberFeed({ members, stopping }: NodeController): Feed<MemberChange> {
+  const { list, watch } = members;
+  return createFeed<MemberChange>(
+    { subject: 'members', keyOf: ({ name }) => name, list, watch },
+    stopping,
+  );
 }
 
 /** Returns the handlers for a node. Reads wait until it is ready. All fail with `failed_precondition` if it has no period. */
@@ -22,22 +20,17 @@ export function implementMemberService(
   controller: NodeController,
 ): ServiceImpl<typeof MemberService> {
   const { members, stopping, waitToRead } = controller;
+  const feed = createMemberFeed(controller);
   return {
     async list() {
       await waitToRead()?.catch(throwAsStatus);
       return { members: withStatus(members.list) };
     },
-    async *watch(_, { signal }) {
-      try {
-        await waitToRead();
-        for await (const change of followMembers(controller, signal))
-          yield change === 'synced'
-            ? { synced: true }
-            : { member: change, removed: change.removed };
-      } catch (error) {
-        throwAsStatus(error);
-      }
-    },
+    watch: ({ heartbeat }, context) =>
+      streamFeed(controller, feed('', context.signal), heartbeat, context, (member) => ({
+        member,
+        removed: member.removed,
+      })),
     setTags({ tags }) {
       withStatus(() => {
         throwIfStopping(stopping);

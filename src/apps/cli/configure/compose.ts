@@ -133,13 +133,22 @@ function passTokens(
 ): Record<'forNode' | 'forWeb', { env_file?: string; environment?: object }> {
   if (file !== undefined) {
     const forNode = { env_file: escapeDollars(`./${file}`) };
-    const environment = { GOSSIP_TOKEN: '', PEER_TOKEN: '', ACCEPTED_PEER_TOKEN: '' };
+    const environment = {
+      GOSSIP_TOKEN: '',
+      READ_TOKEN: '',
+      PEER_TOKEN: '',
+      ACCEPTED_PEER_TOKEN: '',
+    };
     return { forNode, forWeb: { ...forNode, environment } };
   }
   const fromShell = (name: string): string => `\${${name}:?see the first lines of this file}`;
   return {
     forNode: {
-      environment: Object.fromEntries(NODE_TOKENS.map((name) => [name, fromShell(name)])),
+      environment: {
+        ...Object.fromEntries(NODE_TOKENS.map((name) => [name, fromShell(name)])),
+        // Without a value, Compose passes on that of the shell, if there is one.
+        READ_TOKEN: null,
+      },
     },
     forWeb: { environment: { GOSSIP_HOSTS_TOKEN: fromShell('GOSSIP_TOKEN') } },
   };

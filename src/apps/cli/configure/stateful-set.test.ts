@@ -122,14 +122,14 @@ needs(
   test,
   'POSIX',
   'openssl',
-)('the printed command pipes two tokens to kubectl', async () => {
+)('the printed command pipes three tokens to kubectl', async () => {
   const { stdout, stderr } = await configure('--nodes', '3');
   const [command] = /printf .*/.exec(stderr);
   assert.match(stdout, command);
   const script = `kubectl() { echo "$@"; cat; }; ${command}`;
   assert.match(
     execFileSync('sh', ['-c', script], { encoding: 'utf8' }),
-    /^create secret generic gossip-tokens \S+\nGOSSIP_TOKEN=\w{32}\nPEER_TOKEN=\w{32}\n$/,
+    /^create secret generic gossip-tokens \S+\nGOSSIP_TOKEN=\w{32}\nPEER_TOKEN=\w{32}\nREAD_TOKEN=\w{32}\n$/,
   );
 });
 

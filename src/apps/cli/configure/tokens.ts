@@ -12,8 +12,9 @@ import { notice } from '../terminal/print.ts';
 
 /** The variables that each node needs. */
 export const NODE_TOKENS = ['GOSSIP_TOKEN', 'PEER_TOKEN'];
+const ALL_TOKENS = [...NODE_TOKENS, 'READ_TOKEN'];
 /** The words with which a shell assigns new tokens. */
-const NEW_TOKENS = NODE_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ');
+const NEW_TOKENS = ALL_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ');
 
 /** Returns the path of the file of --output with another extension, or undefined if the output is no file. */
 export function locateBeside(output: string | undefined, extension: string): string | undefined {
@@ -38,8 +39,10 @@ export function createTokenFiles(path: string): OutputFile[] {
     if (missing === undefined) return [];
     throw inputError(`${path} has no ${missing}: add it, or move the file away to get new tokens`);
   }
-  const [GOSSIP_TOKEN, PEER_TOKEN] = NODE_TOKENS.map(() => randomBytes(16).toString('hex'));
-  const content = formatVariables({ GOSSIP_TOKEN, PEER_TOKEN, GOSSIP_HOSTS_TOKEN: GOSSIP_TOKEN });
+  const tokens = Object.fromEntries(
+    ALL_TOKENS.map((name) => [name, randomBytes(16).toString('hex')]),
+  );
+  const content = formatVariables({ ...tokens, GOSSIP_HOSTS_TOKEN: tokens.GOSSIP_TOKEN });
   return [{ flag: '--output', path, content, mode: 0o600 }];
 }
 

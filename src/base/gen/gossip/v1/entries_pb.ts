@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/entries.proto.
  */
 export const file_gossip_v1_entries: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIk4KBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEgsKA3R0bBgDIAEoCRINCgVvd25lchgEIAEoCUIICgZfdmFsdWUiZAoKUHV0UmVxdWVzdBILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARIQCgN0dGwYAyABKAlIAYgBARIRCgllcGhlbWVyYWwYBCABKAhCCAoGX3ZhbHVlQgYKBF90dGwiDQoLUHV0UmVzcG9uc2UiGQoKR2V0UmVxdWVzdBILCgNrZXkYASABKAkiVAoLR2V0UmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESCwoDdHRsGAMgASgJEg0KBW93bmVyGAQgASgJQggKBl92YWx1ZSJJCg1EZWxldGVSZXF1ZXN0EgsKA2tleRgBIAEoCRITCgZwcmVmaXgYAiABKAlIAIgBARILCgNhbGwYAyABKAhCCQoHX3ByZWZpeCIQCg5EZWxldGVSZXNwb25zZSJeCgxXcml0ZVJlcXVlc3QSIwoEcHV0cxgBIAMoCzIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0EikKB2RlbGV0ZXMYAiADKAsyGC5nb3NzaXAudjEuRGVsZXRlUmVxdWVzdCIPCg1Xcml0ZVJlc3BvbnNlIkQKC0xpc3RSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRIRCglwYWdlX3NpemUYAiABKA0SEgoKcGFnZV90b2tlbhgDIAEoCSJKCgxMaXN0UmVzcG9uc2USIQoHZW50cmllcxgBIAMoCzIQLmdvc3NpcC52MS5FbnRyeRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiKgoYRW50cnlTZXJ2aWNlV2F0Y2hSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCSJWChlFbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg4KBnN5bmNlZBgDIAEoCEIICgZfdmFsdWUiIgoTSW5zcGVjdEVudHJ5UmVxdWVzdBILCgNrZXkYASABKAkiPAoUSW5zcGVjdEVudHJ5UmVzcG9uc2USDQoFc3RhbXAYASABKAESFQoNYXJyaXZlZF9hdF9tcxgCIAEoATLVAwoMRW50cnlTZXJ2aWNlEjQKA1B1dBIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0GhYuZ29zc2lwLnYxLlB1dFJlc3BvbnNlEjQKA0dldBIVLmdvc3NpcC52MS5HZXRSZXF1ZXN0GhYuZ29zc2lwLnYxLkdldFJlc3BvbnNlEj0KBkRlbGV0ZRIYLmdvc3NpcC52MS5EZWxldGVSZXF1ZXN0GhkuZ29zc2lwLnYxLkRlbGV0ZVJlc3BvbnNlEjoKBVdyaXRlEhcuZ29zc2lwLnYxLldyaXRlUmVxdWVzdBoYLmdvc3NpcC52MS5Xcml0ZVJlc3BvbnNlEjcKBExpc3QSFi5nb3NzaXAudjEuTGlzdFJlcXVlc3QaFy5nb3NzaXAudjEuTGlzdFJlc3BvbnNlElQKBVdhdGNoEiMuZ29zc2lwLnYxLkVudHJ5U2VydmljZVdhdGNoUmVxdWVzdBokLmdvc3NpcC52MS5FbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlMAESTwoMSW5zcGVjdEVudHJ5Eh4uZ29zc2lwLnYxLkluc3BlY3RFbnRyeVJlcXVlc3QaHy5nb3NzaXAudjEuSW5zcGVjdEVudHJ5UmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIk4KBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEgsKA3R0bBgDIAEoCRINCgVvd25lchgEIAEoCUIICgZfdmFsdWUiZAoKUHV0UmVxdWVzdBILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARIQCgN0dGwYAyABKAlIAYgBARIRCgllcGhlbWVyYWwYBCABKAhCCAoGX3ZhbHVlQgYKBF90dGwiDQoLUHV0UmVzcG9uc2UiGQoKR2V0UmVxdWVzdBILCgNrZXkYASABKAkiVAoLR2V0UmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESCwoDdHRsGAMgASgJEg0KBW93bmVyGAQgASgJQggKBl92YWx1ZSJJCg1EZWxldGVSZXF1ZXN0EgsKA2tleRgBIAEoCRITCgZwcmVmaXgYAiABKAlIAIgBARILCgNhbGwYAyABKAhCCQoHX3ByZWZpeCIQCg5EZWxldGVSZXNwb25zZSJeCgxXcml0ZVJlcXVlc3QSIwoEcHV0cxgBIAMoCzIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0EikKB2RlbGV0ZXMYAiADKAsyGC5nb3NzaXAudjEuRGVsZXRlUmVxdWVzdCIPCg1Xcml0ZVJlc3BvbnNlIgwKCk5vdFdyaXR0ZW4iRAoLTGlzdFJlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoDRISCgpwYWdlX3Rva2VuGAMgASgJIkoKDExpc3RSZXNwb25zZRIhCgdlbnRyaWVzGAEgAygLMhAuZ29zc2lwLnYxLkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSI9ChhFbnRyeVNlcnZpY2VXYXRjaFJlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCWhlYXJ0YmVhdBgCIAEoCCJpChlFbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlEgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBEg4KBnN5bmNlZBgDIAEoCBIRCgloZWFydGJlYXQYBCABKAhCCAoGX3ZhbHVlIiIKE0luc3BlY3RFbnRyeVJlcXVlc3QSCwoDa2V5GAEgASgJIjwKFEluc3BlY3RFbnRyeVJlc3BvbnNlEg0KBXN0YW1wGAEgASgBEhUKDWFycml2ZWRfYXRfbXMYAiABKAEy1QMKDEVudHJ5U2VydmljZRI0CgNQdXQSFS5nb3NzaXAudjEuUHV0UmVxdWVzdBoWLmdvc3NpcC52MS5QdXRSZXNwb25zZRI0CgNHZXQSFS5nb3NzaXAudjEuR2V0UmVxdWVzdBoWLmdvc3NpcC52MS5HZXRSZXNwb25zZRI9CgZEZWxldGUSGC5nb3NzaXAudjEuRGVsZXRlUmVxdWVzdBoZLmdvc3NpcC52MS5EZWxldGVSZXNwb25zZRI6CgVXcml0ZRIXLmdvc3NpcC52MS5Xcml0ZVJlcXVlc3QaGC5nb3NzaXAudjEuV3JpdGVSZXNwb25zZRI3CgRMaXN0EhYuZ29zc2lwLnYxLkxpc3RSZXF1ZXN0GhcuZ29zc2lwLnYxLkxpc3RSZXNwb25zZRJUCgVXYXRjaBIjLmdvc3NpcC52MS5FbnRyeVNlcnZpY2VXYXRjaFJlcXVlc3QaJC5nb3NzaXAudjEuRW50cnlTZXJ2aWNlV2F0Y2hSZXNwb25zZTABEk8KDEluc3BlY3RFbnRyeRIeLmdvc3NpcC52MS5JbnNwZWN0RW50cnlSZXF1ZXN0Gh8uZ29zc2lwLnYxLkluc3BlY3RFbnRyeVJlc3BvbnNlYgZwcm90bzM");
 
 /**
  * @generated from message gossip.v1.Entry
@@ -244,6 +244,21 @@ export const WriteResponseSchema: GenMessage<WriteResponse> = /*@__PURE__*/
   messageDesc(file_gossip_v1_entries, 8);
 
 /**
+ * A detail of the error UNAVAILABLE of a write: the node has changed nothing, so it is safe to repeat the call.
+ *
+ * @generated from message gossip.v1.NotWritten
+ */
+export type NotWritten = Message<"gossip.v1.NotWritten"> & {
+};
+
+/**
+ * Describes the message gossip.v1.NotWritten.
+ * Use `create(NotWrittenSchema)` to create a new message.
+ */
+export const NotWrittenSchema: GenMessage<NotWritten> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_entries, 9);
+
+/**
  * @generated from message gossip.v1.ListRequest
  */
 export type ListRequest = Message<"gossip.v1.ListRequest"> & {
@@ -274,7 +289,7 @@ export type ListRequest = Message<"gossip.v1.ListRequest"> & {
  * Use `create(ListRequestSchema)` to create a new message.
  */
 export const ListRequestSchema: GenMessage<ListRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 9);
+  messageDesc(file_gossip_v1_entries, 10);
 
 /**
  * @generated from message gossip.v1.ListResponse
@@ -298,7 +313,7 @@ export type ListResponse = Message<"gossip.v1.ListResponse"> & {
  * Use `create(ListResponseSchema)` to create a new message.
  */
 export const ListResponseSchema: GenMessage<ListResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 10);
+  messageDesc(file_gossip_v1_entries, 11);
 
 /**
  * @generated from message gossip.v1.EntryServiceWatchRequest
@@ -310,6 +325,13 @@ export type EntryServiceWatchRequest = Message<"gossip.v1.EntryServiceWatchReque
    * @generated from field: string prefix = 1;
    */
   prefix: string;
+
+  /**
+   * Asks for a message with "heartbeat" after each 5 s of silence, which keeps proxies from ending the call.
+   *
+   * @generated from field: bool heartbeat = 2;
+   */
+  heartbeat: boolean;
 };
 
 /**
@@ -317,14 +339,14 @@ export type EntryServiceWatchRequest = Message<"gossip.v1.EntryServiceWatchReque
  * Use `create(EntryServiceWatchRequestSchema)` to create a new message.
  */
 export const EntryServiceWatchRequestSchema: GenMessage<EntryServiceWatchRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 11);
+  messageDesc(file_gossip_v1_entries, 12);
 
 /**
  * @generated from message gossip.v1.EntryServiceWatchResponse
  */
 export type EntryServiceWatchResponse = Message<"gossip.v1.EntryServiceWatchResponse"> & {
   /**
-   * Empty with "synced".
+   * Empty with "synced" and with "heartbeat".
    *
    * @generated from field: string key = 1;
    */
@@ -338,11 +360,18 @@ export type EntryServiceWatchResponse = Message<"gossip.v1.EntryServiceWatchResp
   value?: string | undefined;
 
   /**
-   * Marks the end of the entries that the node had when the call began.
+   * Marks the end of the current entries. One that has changed since the call began may follow again.
    *
    * @generated from field: bool synced = 3;
    */
   synced: boolean;
+
+  /**
+   * Means nothing but that the node is there.
+   *
+   * @generated from field: bool heartbeat = 4;
+   */
+  heartbeat: boolean;
 };
 
 /**
@@ -350,7 +379,7 @@ export type EntryServiceWatchResponse = Message<"gossip.v1.EntryServiceWatchResp
  * Use `create(EntryServiceWatchResponseSchema)` to create a new message.
  */
 export const EntryServiceWatchResponseSchema: GenMessage<EntryServiceWatchResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 12);
+  messageDesc(file_gossip_v1_entries, 13);
 
 /**
  * @generated from message gossip.v1.InspectEntryRequest
@@ -367,7 +396,7 @@ export type InspectEntryRequest = Message<"gossip.v1.InspectEntryRequest"> & {
  * Use `create(InspectEntryRequestSchema)` to create a new message.
  */
 export const InspectEntryRequestSchema: GenMessage<InspectEntryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 13);
+  messageDesc(file_gossip_v1_entries, 14);
 
 /**
  * Empty if the node has not heard of the key, or has forgotten it. A delete is a write too.
@@ -395,12 +424,13 @@ export type InspectEntryResponse = Message<"gossip.v1.InspectEntryResponse"> & {
  * Use `create(InspectEntryResponseSchema)` to create a new message.
  */
 export const InspectEntryResponseSchema: GenMessage<InspectEntryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_entries, 14);
+  messageDesc(file_gossip_v1_entries, 15);
 
 /**
  * Reads and writes the entries of one node. If the node requires a token, calls must send it as the metadata
- * "gossip-token". A node that other machines may reach answers only if it has one. Until a node has caught up with its
- * cluster or has founded one, each call waits up to 7 s, and then fails with UNAVAILABLE.
+ * "gossip-token". For calls that only read, its READ_TOKEN is enough. A node that other machines may reach answers only
+ * if it has a token. Until a node has caught up with its cluster or has founded one, each call waits up to 7 s, and then
+ * fails with UNAVAILABLE.
  *
  * @generated from service gossip.v1.EntryService
  */
@@ -457,8 +487,9 @@ export const EntryService: GenService<{
     output: typeof ListResponseSchema;
   },
   /**
-   * Sends the current entries, then a message with "synced", then each change on this node. It ends with
-   * RESOURCE_EXHAUSTED if the caller falls 16 MiB behind, and with UNAVAILABLE when the node stops.
+   * Sends the current entries, then a message with "synced", then the changes on this node. A slow caller gets only the
+   * latest change of each key. It ends with RESOURCE_EXHAUSTED if the caller falls 16 MiB of keys behind, or if the node
+   * has 1,000 such calls, and with UNAVAILABLE when the node stops.
    *
    * @generated from rpc gossip.v1.EntryService.Watch
    */

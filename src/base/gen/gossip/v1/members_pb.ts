@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/members.proto.
  */
 export const file_gossip_v1_members: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb3NzaXAvdjEvbWVtYmVycy5wcm90bxIJZ29zc2lwLnYxIq8BCgZNZW1iZXISDAoEbmFtZRgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEgwKBHpvbmUYAyABKAkSKQoEdGFncxgEIAMoCzIbLmdvc3NpcC52MS5NZW1iZXIuVGFnc0VudHJ5Eg4KBnN0YXR1cxgFIAEoCRIQCghzaW5jZV9tcxgGIAEoARorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIaChhNZW1iZXJTZXJ2aWNlTGlzdFJlcXVlc3QiPwoZTWVtYmVyU2VydmljZUxpc3RSZXNwb25zZRIiCgdtZW1iZXJzGAEgAygLMhEuZ29zc2lwLnYxLk1lbWJlciIbChlNZW1iZXJTZXJ2aWNlV2F0Y2hSZXF1ZXN0ImAKGk1lbWJlclNlcnZpY2VXYXRjaFJlc3BvbnNlEiEKBm1lbWJlchgBIAEoCzIRLmdvc3NpcC52MS5NZW1iZXISDwoHcmVtb3ZlZBgCIAEoCBIOCgZzeW5jZWQYAyABKAgicAoOU2V0VGFnc1JlcXVlc3QSMQoEdGFncxgBIAMoCzIjLmdvc3NpcC52MS5TZXRUYWdzUmVxdWVzdC5UYWdzRW50cnkaKwoJVGFnc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiEQoPU2V0VGFnc1Jlc3BvbnNlMvwBCg1NZW1iZXJTZXJ2aWNlElEKBExpc3QSIy5nb3NzaXAudjEuTWVtYmVyU2VydmljZUxpc3RSZXF1ZXN0GiQuZ29zc2lwLnYxLk1lbWJlclNlcnZpY2VMaXN0UmVzcG9uc2USVgoFV2F0Y2gSJC5nb3NzaXAudjEuTWVtYmVyU2VydmljZVdhdGNoUmVxdWVzdBolLmdvc3NpcC52MS5NZW1iZXJTZXJ2aWNlV2F0Y2hSZXNwb25zZTABEkAKB1NldFRhZ3MSGS5nb3NzaXAudjEuU2V0VGFnc1JlcXVlc3QaGi5nb3NzaXAudjEuU2V0VGFnc1Jlc3BvbnNlYgZwcm90bzM");
+  fileDesc("Chdnb3NzaXAvdjEvbWVtYmVycy5wcm90bxIJZ29zc2lwLnYxIq8BCgZNZW1iZXISDAoEbmFtZRgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEgwKBHpvbmUYAyABKAkSKQoEdGFncxgEIAMoCzIbLmdvc3NpcC52MS5NZW1iZXIuVGFnc0VudHJ5Eg4KBnN0YXR1cxgFIAEoCRIQCghzaW5jZV9tcxgGIAEoARorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIaChhNZW1iZXJTZXJ2aWNlTGlzdFJlcXVlc3QiPwoZTWVtYmVyU2VydmljZUxpc3RSZXNwb25zZRIiCgdtZW1iZXJzGAEgAygLMhEuZ29zc2lwLnYxLk1lbWJlciIuChlNZW1iZXJTZXJ2aWNlV2F0Y2hSZXF1ZXN0EhEKCWhlYXJ0YmVhdBgBIAEoCCJzChpNZW1iZXJTZXJ2aWNlV2F0Y2hSZXNwb25zZRIhCgZtZW1iZXIYASABKAsyES5nb3NzaXAudjEuTWVtYmVyEg8KB3JlbW92ZWQYAiABKAgSDgoGc3luY2VkGAMgASgIEhEKCWhlYXJ0YmVhdBgEIAEoCCJwCg5TZXRUYWdzUmVxdWVzdBIxCgR0YWdzGAEgAygLMiMuZ29zc2lwLnYxLlNldFRhZ3NSZXF1ZXN0LlRhZ3NFbnRyeRorCglUYWdzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIRCg9TZXRUYWdzUmVzcG9uc2Uy/AEKDU1lbWJlclNlcnZpY2USUQoETGlzdBIjLmdvc3NpcC52MS5NZW1iZXJTZXJ2aWNlTGlzdFJlcXVlc3QaJC5nb3NzaXAudjEuTWVtYmVyU2VydmljZUxpc3RSZXNwb25zZRJWCgVXYXRjaBIkLmdvc3NpcC52MS5NZW1iZXJTZXJ2aWNlV2F0Y2hSZXF1ZXN0GiUuZ29zc2lwLnYxLk1lbWJlclNlcnZpY2VXYXRjaFJlc3BvbnNlMAESQAoHU2V0VGFncxIZLmdvc3NpcC52MS5TZXRUYWdzUmVxdWVzdBoaLmdvc3NpcC52MS5TZXRUYWdzUmVzcG9uc2ViBnByb3RvMw");
 
 /**
  * @generated from message gossip.v1.Member
@@ -98,6 +98,12 @@ export const MemberServiceListResponseSchema: GenMessage<MemberServiceListRespon
  * @generated from message gossip.v1.MemberServiceWatchRequest
  */
 export type MemberServiceWatchRequest = Message<"gossip.v1.MemberServiceWatchRequest"> & {
+  /**
+   * Asks for a message with "heartbeat" after each 5 s of silence, which keeps proxies from ending the call.
+   *
+   * @generated from field: bool heartbeat = 1;
+   */
+  heartbeat: boolean;
 };
 
 /**
@@ -112,7 +118,7 @@ export const MemberServiceWatchRequestSchema: GenMessage<MemberServiceWatchReque
  */
 export type MemberServiceWatchResponse = Message<"gossip.v1.MemberServiceWatchResponse"> & {
   /**
-   * Absent with "synced".
+   * Absent with "synced" and with "heartbeat".
    *
    * @generated from field: gossip.v1.Member member = 1;
    */
@@ -131,6 +137,13 @@ export type MemberServiceWatchResponse = Message<"gossip.v1.MemberServiceWatchRe
    * @generated from field: bool synced = 3;
    */
   synced: boolean;
+
+  /**
+   * Means nothing but that the node is there.
+   *
+   * @generated from field: bool heartbeat = 4;
+   */
+  heartbeat: boolean;
 };
 
 /**
@@ -192,8 +205,8 @@ export const MemberService: GenService<{
     output: typeof MemberServiceListResponseSchema;
   },
   /**
-   * Sends the current members, then a message with "synced", then each change on this node. It ends with
-   * RESOURCE_EXHAUSTED if the caller falls 16,384 changes behind, and with UNAVAILABLE when the node stops.
+   * Sends the current members, then a message with "synced", then the changes on this node. It has the limits of
+   * EntryService's Watch, and likewise gives a slow caller only the latest change of each member.
    *
    * @generated from rpc gossip.v1.MemberService.Watch
    */
