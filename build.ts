@@ -32,11 +32,12 @@ import { reduceSourceMaps } from './scripts/source-maps.ts';
 import { collectLicenses } from './src/apps/licenses/collect.ts';
 import { trackBundledFiles } from './src/apps/licenses/plugin.ts';
 import { PACKED_PAGE, readPageFiles } from './src/apps/web-ui/server/page-folder.ts';
+import { mapValues } from './src/base/schema/record.ts';
 import { PACKED_RESVG } from './src/simulator/pictures/render.ts';
 import { BUILTIN_FOLDER, findBuiltinNames } from './src/strategies/files/builtin-folder.ts';
 
 const DIST = 'dist';
-const { '#cli': CLI, '#host': HOST } = manifest.imports;
+const { '#cli': CLI, '#client': CLIENT, '#host': HOST } = manifest.imports;
 const WEB_UI = 'src/apps/web-ui/web';
 /** The entry points of threads. Vite bundles those of the web UI. */
 const WORKERS = globSync('src/**/*.worker.ts', { exclude: [WEB_UI] }).sort();
@@ -176,6 +177,7 @@ const modules = [
     oneChunkFor('src/apps/cli/run/command.ts'),
   )),
   ...hostModules,
+  ...(await bundle([CLIENT], oneChunkFor('src/apps/cli/kv/command.ts'))),
   // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
   ...(await bundle(findBuiltinNames().map((name) => `${BUILTIN_FOLDER}/${name}.ts`))),
   ...(await bundle(NODE_ONLY, errorsOfLibrary)),
@@ -277,7 +279,7 @@ function createManifest(): object {
     type,
     engines,
     bin,
-    imports: { '#cli': CLI.replace(/ts$/, 'js'), '#host': HOST.replace(/ts$/, 'js') },
+    imports: mapValues(manifest.imports, (path) => path.replace(/ts$/, 'js')),
     exports: EXPORTS,
     ...(external && { dependencies }),
   };

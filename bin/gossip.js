@@ -26,6 +26,7 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
     process.env.GOSSIP_CACHE ??= `${XDG_CACHE_HOME}/gossip/measures`;
   }
   if (['node', 'host'].includes(process.argv[2])) import('#host');
+  else if (['kv', 'members'].includes(process.argv[2])) import('#client');
   else import('#cli');
 }
 

@@ -1,4 +1,4 @@
-/** The entry point of all commands except `gossip host` and `gossip node`. bin/gossip.js imports it as `#cli`. */
+/** The entry point of all commands that have none of their own. bin/gossip.js imports it as `#cli`. */
 import { main } from './main.ts';
 import { runProcess } from './program/process.ts';
 

@@ -19,6 +19,8 @@ export const COMMANDS: Commands = {
   serve: async () => (await import('./serve/command.ts')).serveCommand,
   page: async () => (await import('./page/command.ts')).pageCommand,
   cluster: async () => (await import('./cluster/command.ts')).clusterCommand,
+  kv: async () => (await import('./kv/command.ts')).kvCommand,
+  members: async () => (await import('./kv/members.ts')).membersCommand,
   configure: async () => (await import('./configure/command.ts')).configureCommand,
   node: async () => (await import('./node/command.ts')).loadNodeCommand(),
   host: async () => (await import('./node/command.ts')).hostCommand,
@@ -33,16 +35,19 @@ export const COMMANDS: Commands = {
 const GROUPS = {
   'Simulations:': ['run', 'best', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
   'Graphs and results:': ['generate', 'measure', 'results', 'verify', 'serve', 'page'],
-  'Node services and hosts:': [
+  'Node services, hosts and Kubernetes:': [
     'cluster',
+    'kv',
+    'members',
     'configure',
     'node',
     'host',
     'runner',
     'inspect',
     'certificates',
+    'operator',
+    'logs',
   ],
-  'Kubernetes:': ['operator', 'logs'],
 };
 
 /** Runs one command line, without the program's name, and returns the exit code. */

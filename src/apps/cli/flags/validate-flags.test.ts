@@ -73,6 +73,9 @@ async function refused(args: readonly string[], ...words: string[]): Promise<voi
 }
 
 const commands = await allCommands();
+/** kv/command.test.ts shows what an empty text means for these. */
+const MAY_BE_EMPTY = ['kv put value', 'kv delete --prefix', 'kv list prefix', 'kv watch prefix'];
+const mayBeEmpty = (...words: string[]) => MAY_BE_EMPTY.includes(words.join(' '));
 
 /** Returns one option of each kind that the validation distinguishes. */
 function sampleOptions({ options }: Command): Option[] {
@@ -104,7 +107,7 @@ for (const { words, command } of commands) {
     const name = `gossip ${words.join(' ')} ${flag}`;
     const value = valuesFor(option);
 
-    if (value.length > 0) {
+    if (value.length > 0 && !mayBeEmpty(...words, flag)) {
       test(`${name}: rejects an empty or missing value`, async () => {
         for (const empty of [[flag, ''], [`${flag}=`], [flag, ' ']]) {
           await refused([...words, ...empty], flag, 'is empty');
@@ -125,9 +128,12 @@ for (const { words, command } of commands) {
   }
 
   for (const [place, argument] of command.registeredArguments.entries()) {
+    if (mayBeEmpty(...words, argument.name())) continue;
     test(`gossip ${words.join(' ')}: rejects an empty ${argument.name()}`, () => {
-      const before = Array(place).fill('x');
-      return refused([...words, ...neededBy(command), ...before, ''], argument.name(), 'is empty');
+      const given = command.registeredArguments
+        .filter(({ required }, index) => required || index <= place)
+        .map((other) => (other === argument ? '' : 'x'));
+      return refused([...words, ...neededBy(command), ...given], argument.name(), 'is empty');
     });
   }
 }
@@ -136,6 +142,8 @@ test('rejects an unknown flag, and suggests another one only if it is similar', 
   const owners: Record<string, string> = {
     '--namespaces': 'gossip operator',
     '--hosts': 'gossip serve, gossip runner, gossip logs',
+    '--nodes':
+      'gossip run, gossip best, gossip compare, gossip fuzz, gossip plan, gossip measure, gossip cluster, gossip configure, gossip runner',
   };
   for (const { words, command } of commands) {
     const args = [...words, ...neededBy(command)];

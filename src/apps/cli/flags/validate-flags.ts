@@ -1,6 +1,14 @@
 import type { EventEmitter } from 'node:events';
-import type { Command, Option } from 'commander';
+import type { Argument, Command, Option } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
+
+const mayBeEmpty = new WeakSet<Argument | Option>();
+
+/** Marks an argument or a flag for which an empty text means something. */
+export function allowEmpty<Parameter extends Argument | Option>(parameter: Parameter): Parameter {
+  mayBeEmpty.add(parameter);
+  return parameter;
+}
 
 /**
  * Returns whether a flag takes a list of values, in which case it may be given several times. The help shows the value
@@ -26,7 +34,8 @@ export function addFlagValidation(command: Command): void {
       given.add(option);
       // The flag has no value, or its optional value was left out.
       if (typeof value !== 'string') return;
-      if (value.trim() === '') reject('is empty: add a value, or remove the flag');
+      if (value.trim() === '' && !mayBeEmpty.has(option))
+        reject('is empty: add a value, or remove the flag');
       if (
         command.options.some(
           ({ short, long }) => value === long || (value === short && value.startsWith('--')),
@@ -42,9 +51,10 @@ export function addFlagValidation(command: Command): void {
     (command as unknown as EventEmitter).prependListener(`option:${option.name()}`, check);
   }
   command.hook('preAction', (_, { args, registeredArguments }) => {
-    const empty = args.findIndex((text) => text.trim() === '');
-    if (empty === -1) return;
-    const { [empty]: argument = registeredArguments.at(-1) } = registeredArguments;
-    throw inputError(`the argument ${argument?.name()} is empty: add a value, or remove it`);
+    for (const [index, text] of args.entries()) {
+      const argument = registeredArguments[index] ?? registeredArguments.at(-1);
+      if (text.trim() === '' && !mayBeEmpty.has(argument))
+        throw inputError(`the argument ${argument?.name()} is empty: add a value, or remove it`);
+    }
   });
 }

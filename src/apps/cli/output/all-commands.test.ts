@@ -102,7 +102,7 @@ const OTHERS = [
   ...['compare', 'results', 'results export', 'verify', 'page export'].map(
     (command) => `${command} where`,
   ),
-  ...['study', 'strategies check', 'protocols check', 'results import'].map(
+  ...['study', 'strategies check', 'protocols check', 'results import', 'kv import'].map(
     (command) => `${command} file`,
   ),
   'generate --check',
@@ -110,6 +110,8 @@ const OTHERS = [
   'plan --save-latency',
   // It needs hosts, and shares the code of `run`.
   'runner --save-latency',
+  // It needs a node, so kv/command.test.ts tests it.
+  'kv export --output',
 ];
 
 /** Matches the name of a value that is a path, or the help of a flag that writes. */
