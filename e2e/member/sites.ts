@@ -71,6 +71,7 @@ function createSite(cwd: string, place: Record<string, string>) {
         return said.includes('"listening"');
       });
     },
+    pid: () => child!.pid!,
     signal: (signal: NodeJS.Signals) => child?.kill(signal),
     async stop(signal: NodeJS.Signals = 'SIGTERM') {
       child?.kill(signal);

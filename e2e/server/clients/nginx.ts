@@ -1,18 +1,17 @@
 // node e2e/server/clients/nginx.ts: runs the nginx block of docs/operate/security.md in a real nginx, under a URL with a port, and
 // uses the web UI through it.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { inFolder } from '../../../src/apps/cli/command.fixture.ts';
 import { SimulationService } from '../../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { withNginx } from '../../../testing/nginx.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 import { serve } from '../../apps/web-ui/served.ts';
 
@@ -35,45 +34,16 @@ async function getStatus(url: string, headers = {}): Promise<number> {
   return response.resume().statusCode;
 }
 
-/** Returns a configuration with which nginx needs no privileges, and writes only to its prefix folder. */
-function configure(block: string, port: number): string {
-  const modules = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
-  return `daemon off;
-master_process off;
-pid nginx.pid;
-events {}
-http {
-  access_log off;
-  ${modules.map((name) => `${name}_temp_path ${name};`).join('\n')}
-  server {
-    listen 127.0.0.1:${port};
-    ${block}
-  }
-}`;
-}
-
 /** Starts the web UI behind nginx, and passes its public URL to `use`. */
 async function withProxy(block: string, use: (url: string) => Promise<void>): Promise<void> {
   const [proxyPort, port] = await findFreePorts(2);
   const url = `http://${HOST}:${proxyPort}`;
   assert.match(block, /127\.0\.0\.1:8080/);
-  const config = configure(block.replace(':8080', `:${port}`), proxyPort);
-  await inFolder({ 'nginx.conf': config }, async (folder) => {
+  const server = `server { listen 127.0.0.1:${proxyPort}; ${block.replace(':8080', `:${port}`)} }`;
+  await inFolder({}, async (folder) => {
     const flags = ['--public-url', url, '--allow-start', '--results', join(folder, 'results')];
     const served = await serve([...flags, '--insecure'], { port, env: { GOSSIP_TOKEN: TOKEN } });
-    const args = ['-p', folder, '-c', 'nginx.conf', '-e', 'stderr'];
-    const nginx = spawn('nginx', args, { stdio: 'inherit' });
-    const ended = once(nginx, 'close');
-    try {
-      while (!(await getStatus(url).catch(() => 0))) {
-        assert.equal(nginx.exitCode, null, 'nginx has exited');
-        await sleep(50);
-      }
-      await use(url);
-    } finally {
-      nginx.kill('SIGKILL');
-      await Promise.all([ended, served.stop()]);
-    }
+    await withNginx(server, proxyPort, () => use(url)).finally(() => served.stop());
   });
 }
 
