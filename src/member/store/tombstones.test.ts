@@ -75,7 +75,7 @@ test('a node with an old backup is ready only without what was deleted and forgo
     await a.write({ puts });
     await network.pass(HOUR / 4);
     b.isDead = true;
-    await a.delete({ all: true });
+    await Promise.all([a.delete({ all: true }), network.pass(100)]);
     await network.pass(2 * HOUR);
     const restored = await start(network, 'b', { storage, neighbors: ['a'] });
     const isReady = async () => {
