@@ -66,8 +66,9 @@ testSites(
 testSites(
   '100 messages reach each watcher once, and no node that joins later',
   4,
-  async (sites) => {
-    const late = sites.pop();
+  async (all) => {
+    const sites = all.slice(0, -1);
+    const late = all.at(-1);
     const clients = [];
     for (const site of sites) clients.push(await start(site));
     const messages = Array.from({ length: 100 }, (_, index) => `${index}`);
