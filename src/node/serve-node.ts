@@ -12,15 +12,16 @@ import {
   type OnePort,
   serveOnePort,
 } from '../server/http/index.ts';
+import { isPlainCall } from '../server/http/native-grpc.ts';
 import { removePathPrefix } from '../server/http/pages.ts';
 import { ANY_ADDRESS } from '../server/listening.ts';
 import type { Credentials } from '../server/tls/credentials.ts';
 import { EXCHANGE_PATH } from '../transport/http.ts';
 import type { SocketBudget } from '../transport/tcp/budget.ts';
 import { findCallerHost } from '../transport/tcp/tcp.ts';
+import { type Audience, findRole } from './access/roles.ts';
 import { rejectManualPeriod } from './clock/period.ts';
 import type { NodeController } from './controller/controller.ts';
-import { type Audience, findRole } from './entries/access.ts';
 import { listMessageLimits } from './message-limits.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { checkStateFile, openNode } from './open-node.ts';
@@ -90,6 +91,8 @@ export async function serveNode(
     return stopping;
   }
 
+  const stopApplication = (): void => void stop().then(stopped.resolve, stopped.reject);
+
   async function shutDown(deadline: number): Promise<void> {
     const end = performance.now() + deadline;
     await Promise.race([
@@ -110,7 +113,8 @@ export async function serveNode(
 
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
   async function load(): Promise<HttpHandler> {
-    const { withDirectCalls } = await import('./steps/direct-calls.ts');
+    const { recordRoutes, withDirectCalls } = await import('../server/http/direct/index.ts');
+    const { routeSteps } = await import('./steps/routes.ts');
     const { createCors } = await import('../server/http/connect/cors.ts');
     // Node writes its cache only at an orderly exit, and nodes are often killed.
     module.flushCompileCache?.();
@@ -130,19 +134,22 @@ export async function serveNode(
         rejectForeignPage(headers, { host: address.host, credentials, allowOrigins }) ??
         (isOwner(headers) ? 'authenticated' : 'unauthenticated'),
     };
-    const gate = createGate(rules, withDirectCalls(opened, callConnect));
+    const steps = recordRoutes((router) => routeSteps(router, opened, stopApplication, audience));
+    const takeSteps = withDirectCalls(steps, callConnect);
+    const gate = createGate(rules, (request, response, message) =>
+      (isPlainCall(request, message) ? takeSteps : callConnect)(request, response, message),
+    );
     return (request, response) => {
       request.url = removePathPrefix(request.url ?? '', pathPrefix);
       return gate(request, response);
     };
   }
 
-  /** Most nodes get only the direct calls of a runner, and their routes would take more memory than all else. */
+  /** Most nodes get only the plain calls of a runner, and the other routes would take more memory than all else. */
   async function loadConnect(): Promise<AdmittedHandler> {
     const { createNodeSite } = await import('./site.ts');
     const { nodeHandler } = await import('../server/http/connect/index.ts');
     module.flushCompileCache?.();
-    const stopApplication = (): void => void stop().then(stopped.resolve, stopped.reject);
     return nodeHandler(createNodeSite(opened, stopApplication, audience));
   }
 

@@ -1,36 +1,26 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import {
-  Code,
-  ConnectError,
-  type HandlerContext,
-  type Interceptor,
-  type ServiceImpl,
-} from '@connectrpc/connect';
+import { Code, ConnectError, type HandlerContext, type ServiceImpl } from '@connectrpc/connect';
 import { Gossip, type HistoryResponseSchema } from '../base/gen/gossip/gossip_pb.ts';
 import { EntryService } from '../base/gen/gossip/v1/entries_pb.ts';
 import { MemberService } from '../base/gen/gossip/v1/members_pb.ts';
-import {
-  NeighborService,
-  NewsService,
-  NodeService,
-  StepService,
-} from '../base/gen/gossip/v1/node_pb.ts';
+import { NeighborService, NewsService } from '../base/gen/gossip/v1/node_pb.ts';
 import { isName } from '../base/schema/index.ts';
 import type { FetchSite } from '../server/http/connect/fetch.ts';
 import { standardServices } from '../server/http/connect/standard-services.ts';
-import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../server/token.ts';
+import { PEER_TOKEN_HEADER, tokensMatch } from '../server/token.ts';
 import { adviseOnToken, MAX_SEALED_BYTES } from '../transport/transport.ts';
+import { createGates } from './access/gates.ts';
+import type { Audience } from './access/roles.ts';
 import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
-import { type Audience, findRole, type Role } from './entries/access.ts';
 import { implementEntryService } from './entries/entry-service.ts';
 import { implementMemberService } from './members/member-service.ts';
 import { listMessageLimits, MAX_BATCH_BYTES } from './message-limits.ts';
 import type { OpenedNode } from './open-node.ts';
+import { createSavingOptions } from './saved/interceptors.ts';
 import type { NodeSettings } from './settings.ts';
-import { configureNode } from './steps/configure.ts';
+import { routeSteps } from './steps/routes.ts';
 import { withStatus } from './steps/statuses.ts';
-import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
 const SEALED_SIZE = { readMaxBytes: MAX_SEALED_BYTES };
 /** By default, Connect drops an unknown field, so a `Put` with a `ttl` would succeed, and last forever. */
@@ -53,24 +43,11 @@ export function createNodeSite(
 
   const { requestGate, admitReader, admitOwner } = createGates(settings, audience);
 
-  function stopApplication(): object {
-    stop();
-    return {};
-  }
-
-  // A caller must not see a state that the end of the isolate could undo.
-  const saveBeforeResponse: Interceptor = (next) => (request) =>
-    next(request).finally(async () => {
-      const problem = await controller.save();
-      if (problem !== null) throw new ConnectError(problem, Code.Unavailable);
-    });
-  // Even an empty list would replace the server's interceptors.
-  const saving = controller.hasStorage ? { interceptors: [saveBeforeResponse] } : {};
-  // A node with a period has no run to repeat: its reads need not wait for a storage that may hang, and its stop lasts.
-  const { reading, sized, stopGate, admitNeighbor } =
+  const { saving, reading } = createSavingOptions(opened);
+  const { sized, admitNeighbor } =
     period === undefined
-      ? { reading: saving, sized: {}, stopGate: requestGate, admitNeighbor: admitPlain }
-      : { reading: {}, sized: SEALED_SIZE, stopGate: admitOwner, admitNeighbor: requirePeerToken };
+      ? { sized: {}, admitNeighbor: admitPlain }
+      : { sized: SEALED_SIZE, admitNeighbor: requirePeerToken };
 
   /** The node is healthy before it is ready, and only its entries and members must wait. */
   async function isServing(service: string): Promise<boolean> {
@@ -81,28 +58,10 @@ export function createNodeSite(
 
   return {
     routes(router) {
-      const options = { requestGate, ...reading };
-      for (const [method, step] of STEP_METHODS)
-        router.rpc(
-          method,
-          (_, { signal }) => takeStep(opened, step, () => signal.aborted),
-          options,
-        );
-      // The interceptor would not save the state between the steps of a stream.
-      if (!controller.hasStorage)
-        router.service(StepService, implementStepService(opened), options);
-      router.rpc(Gossip.method.history, () => readHistory(controller), options);
+      routeSteps(router, opened, stop, audience);
+      router.rpc(Gossip.method.history, () => readHistory(controller), { requestGate, ...reading });
       const guarded = { requestGate: admitOwner, ...saving };
       const readable = { requestGate: admitReader, ...reading, ...STRICT_JSON };
-      router.rpc(Gossip.method.stopApplication, stopApplication, {
-        requestGate: stopGate,
-        ...reading,
-      });
-      router.rpc(
-        NodeService.method.configureNode,
-        (request, { signal }) => configureNode(opened, request, () => signal.aborted),
-        options,
-      );
       router.service(NewsService, implementNewsService(controller), guarded);
       const batched = period === undefined ? {} : { readMaxBytes: MAX_BATCH_BYTES };
       const entries = implementEntryService(controller);
@@ -136,37 +95,6 @@ export function createNodeSite(
     allowOrigins,
     pathPrefix,
     limits: listMessageLimits(settings),
-  };
-}
-
-/** Returns the gates of a run, which is open to anyone without a token, of reading entries and members, and of the rest. */
-function createGates(settings: NodeSettings, audience: Audience) {
-  const { token, nameOption } = settings;
-
-  function admit({ requestHeader, method }: HandlerContext, ...admitted: Role[]): void {
-    const role = findRole(settings, audience, (name) => requestHeader.get(name) ?? undefined);
-    if (admitted.includes(role)) return;
-    if (role === 'reader')
-      throw new ConnectError(
-        `${nameOption('readToken')} only lets a caller read entries and members: for ${method.name}, send ${nameOption('token')}`,
-        Code.PermissionDenied,
-      );
-    if (token !== undefined)
-      throw new ConnectError(
-        `this node requires its token: send it in the header ${TOKEN_HEADER}`,
-        Code.Unauthenticated,
-      );
-    throw new ConnectError(
-      `other machines may reach this node, so ${method.name} needs a token: start the node with ${nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
-      Code.PermissionDenied,
-    );
-  }
-
-  const admitOwner = (context: HandlerContext) => admit(context, 'owner');
-  return {
-    requestGate: token === undefined ? () => {} : admitOwner,
-    admitReader: (context: HandlerContext) => admit(context, 'owner', 'reader'),
-    admitOwner,
   };
 }
 

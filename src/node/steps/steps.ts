@@ -60,7 +60,7 @@ export async function takeStep(
 }
 
 /** Takes a step of the stream, whose response also announces the next partner. */
-export async function takeStreamedStep(
+async function takeStreamedStep(
   opened: OpenedNode,
   step: Step,
   isAbandoned: IsAbandoned,

@@ -20,7 +20,7 @@ export function endRequestWithResponse(...[request, response]: Parameters<HttpHa
     else setTimeout(resetOnceSent, waitMs, Math.min(2 * waitMs, MAX_WAIT_MS)).unref();
   }
 
-  stream.on('finish', () => {
+  stream.once('finish', () => {
     if (!request.readableEnded) setImmediate(resetOnceSent, 1);
   });
 }

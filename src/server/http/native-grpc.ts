@@ -23,10 +23,13 @@ export function isPlainCall(request: HttpRequest, message: CallMessage): boolean
     method === 'POST' &&
     /^application\/grpc(\+proto)?$/.test(headers['content-type'] ?? '') &&
     Object.keys(headers).every((name) => !name.startsWith('grpc-') || PLAIN_HEADERS.has(name)) &&
-    (message === null
-      ? timeoutMs === Infinity
-      : !Number.isNaN(timeoutMs) && message[0] === 0 && measureFrame(message) === message.length)
+    (message === null ? timeoutMs === Infinity : !Number.isNaN(timeoutMs) && isPlainFrame(message))
   );
+}
+
+/** Whether some bytes are one whole, uncompressed frame. */
+export function isPlainFrame(bytes: Buffer): boolean {
+  return bytes[0] === 0 && measureFrame(bytes) === bytes.length;
 }
 
 /** Whether a request is a plain call with an empty message. */
@@ -42,9 +45,10 @@ export function measureFrame(bytes: Buffer): number {
   return FRAME_PREFIX_BYTES + (bytes.length < FRAME_PREFIX_BYTES ? 0 : bytes.readUInt32BE(1));
 }
 
-/** Puts an encoded message into an uncompressed frame. */
-export function toFrame(message: Uint8Array): Buffer {
+/** Puts an encoded message into a frame. */
+export function toFrame(message: Uint8Array, flags = 0): Buffer {
   const frame = Buffer.concat([EMPTY_FRAME, message]);
+  frame[0] = flags;
   frame.writeUInt32BE(message.length, 1);
   return frame;
 }
@@ -54,15 +58,4 @@ export function sendMessage(response: Http2ServerResponse, message: Uint8Array):
   response.writeHead(200, GRPC_HEADERS);
   response.addTrailers({ 'grpc-status': '0' });
   response.end(toFrame(message));
-}
-
-/** Ends a gRPC call with a status. Its default is OK. */
-export function sendStatus(response: Http2ServerResponse, code = 0, text = ''): void {
-  const status = { 'grpc-status': `${code}`, 'grpc-message': encodeURIComponent(text) };
-  if (response.headersSent) response.addTrailers(status);
-  // Clients read a status only from the headers that end the stream, which those of `writeHead` would not.
-  else
-    for (const [name, value] of Object.entries({ ...GRPC_HEADERS, ...status }))
-      response.setHeader(name, value);
-  response.end();
 }

@@ -3,6 +3,7 @@ import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
 import {
   Code,
   ConnectError,
+  type ConnectRouter,
   type ConnectRouterOptions,
   type Interceptor,
 } from '@connectrpc/connect';
@@ -11,6 +12,7 @@ import {
   universalRequestFromNodeRequest,
   universalResponseToNodeResponse,
 } from '@connectrpc/connect-node';
+import { type Route, recordRoutes, withDirectCalls } from '../direct/index.ts';
 import type { AdmittedHandler } from '../gate/gate.ts';
 import { MAX_STREAMS_PER_CONNECTION } from '../gate/limits.ts';
 import {
@@ -31,14 +33,19 @@ export function nodeHandler(
   { routes, pages }: Site,
   options?: Pick<ConnectRouterOptions, 'compressMinBytes'>,
 ): AdmittedHandler {
-  const calls = createRpcHandlers(routes, {
+  const acceptCompression = createCompressions();
+  let direct = new Map<string, Route>();
+  const register = (router: ConnectRouter) => {
+    direct = recordRoutes(routes, router, options);
+  };
+  const calls = createRpcHandlers(register, {
     ...options,
-    acceptCompression: createCompressions(),
+    acceptCompression,
     interceptors: [rejectMalformed],
   });
   const admitStream = limitStreams();
 
-  return async (request, response, message) => {
+  const adapter: AdmittedHandler = async (request, response, message) => {
     const { method, url = '', headers } = request;
     const [path] = url.split('?', 1);
     // CORS preflights from allowed origins are answered earlier, by the gate. Any OPTIONS request that gets here
@@ -74,6 +81,12 @@ export function nodeHandler(
     response.writeHead(status, { 'Content-Type': type });
     response.end(body);
   };
+  // Deflate is only for requests, as calls.ts explains.
+  return withDirectCalls(
+    direct,
+    adapter,
+    acceptCompression.filter(({ name }) => name !== 'deflate'),
+  );
 }
 
 const TOO_MANY_STREAMS: Rejection = {
