@@ -26,7 +26,7 @@ import {
 } from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
-import { growHeapWithStore } from './heap.ts';
+import { adaptHeap } from './heap.ts';
 
 const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
 const NODE_DEFAULTS = {
@@ -47,6 +47,7 @@ const NODE_FLAGS = [
 ] as const;
 
 interface NodeFlags extends TlsFlags, CodeFlags {
+  readonly largeHeap?: boolean;
   readonly withParent?: boolean;
   /** False if --no-token is given. */
   readonly token: boolean;
@@ -155,7 +156,7 @@ async function serve(
     const node = await start(flags, signal);
     const members = node.nodes?.filter(({ controller }) => controller.inspectClock) ?? [];
     const hasClock = members.length > 0;
-    if (hasClock) growHeapWithStore(members);
+    if (hasClock && !flags.largeHeap) adaptHeap(members);
     // The last save follows the hand-over.
     if (hasClock) extend(HAND_OVER_DEADLINE_MS + SAVE_DEADLINE);
     if (flags.withParent) {
