@@ -48,6 +48,7 @@ Members beside memberlist, with Go, as root on Linux:
 One of the other measurements:
   --state-file         Put on a node with STATE_FILE, beside one without and a bare synced write
   --store              expiry, ephemeral entries, a slow link, and a million short-lived keys
+  --calls              the CPU of Get, Put and Write beside etcd's, which must be on the PATH
   --client             gossip kv, and a node whose watchers stall
   --time               the event engine up to a million nodes, and with many items
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
@@ -72,6 +73,7 @@ try {
       members: flag,
       'state-file': flag,
       store: flag,
+      calls: flag,
       client: flag,
       epidemics: flag,
       best: flag,
@@ -102,6 +104,7 @@ try {
     'state-file': async () =>
       (await import('./member/state-file.ts')).measureStateFile(createFolder()),
     store: async () => (await import('./member/store/store.ts')).measureStore(createFolder()),
+    calls: async () => (await import('./node/calls/etcd.ts')).compareWithEtcd(createFolder()),
     client: async () => (await import('./client/client.ts')).measureClient(createFolder()),
     epidemics: async () =>
       (await import('./simulator/epidemics.ts')).compareEpidemics(createFolder()),
