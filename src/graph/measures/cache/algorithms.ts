@@ -3,4 +3,4 @@
  * from an earlier version of an algorithm are never reused. When the code changes, cache.test.ts fails and prints the
  * new value.
  */
-export const ALGORITHMS = 'a32dc47dad2fb0d4';
+export const ALGORITHMS = 'e669d8b053f60c00';
