@@ -63,31 +63,27 @@ testSites(
   },
 );
 
-testSites(
-  '100 messages reach each watcher once, and no node that joins later',
-  4,
-  async (all) => {
-    const sites = all.slice(0, -1);
-    const late = all.at(-1);
-    const clients = [];
-    for (const site of sites) clients.push(await start(site));
-    const messages = Array.from({ length: 100 }, (_, index) => `${index}`);
-    const received = clients.map(async (client) => {
-      const values = [];
-      let ended = 0;
-      for await (const { value } of client.watch('messages/')) {
-        if (value !== undefined) values.push(value);
-        else if (++ended === messages.length) return values.sort((a, b) => a - b);
-      }
-    });
-    for (const message of messages)
-      await clients[0].put(`messages/${crypto.randomUUID()}`, message, { ttl: '10s' });
-    for (const values of await Promise.all(received)) assert.equal(values, messages);
-    const latecomer = await start(late);
-    assert.is((await latecomer.mirror('messages/')).size, 0);
-    await latecomer.close();
-  },
-);
+testSites('100 messages reach each watcher once, and no node that joins later', 4, async (all) => {
+  const sites = all.slice(0, -1);
+  const late = all.at(-1);
+  const clients = [];
+  for (const site of sites) clients.push(await start(site));
+  const messages = Array.from({ length: 100 }, (_, index) => `${index}`);
+  const received = clients.map(async (client) => {
+    const values = [];
+    let ended = 0;
+    for await (const { value } of client.watch('messages/')) {
+      if (value !== undefined) values.push(value);
+      else if (++ended === messages.length) return values.sort((a, b) => a - b);
+    }
+  });
+  for (const message of messages)
+    await clients[0].put(`messages/${crypto.randomUUID()}`, message, { ttl: '10s' });
+  for (const values of await Promise.all(received)) assert.equal(values, messages);
+  const latecomer = await start(late);
+  assert.is((await latecomer.mirror('messages/')).size, 0);
+  await latecomer.close();
+});
 
 testSites(
   'a write that has waited in the socket of a frozen node is dropped',

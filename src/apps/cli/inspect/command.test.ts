@@ -226,6 +226,8 @@ for (const [title, host, token, isNamed] of [
     try {
       await a.controller.takeTurn();
       await b.stop();
+      // Founding takes about as long as the command waits for the members.
+      await a.controller.waitToRead(Infinity);
       const { stdout, code } = await gossipWith(
         { GOSSIP_TOKEN: token ?? '' },
         'inspect',
