@@ -160,6 +160,19 @@ testCluster('ready waits for a node, and a watch does not', async ({ serve }) =>
   assert.is((await errorOf(runners.ready())).code, 'input');
 });
 
+test('a watch ends although its fetch ignores the signal', async () => {
+  const message = new TextEncoder().encode('\0\0\0\0\x17{"key":"k","value":"v"}');
+  const fetch = async () =>
+    new Response(new ReadableStream({ start: (stream) => stream.enqueue(message) }));
+  const client = connect('127.0.0.1:1', { fetch });
+  const changes = [];
+  for await (const change of client.watch()) {
+    changes.push(change);
+    setTimeout(client.close);
+  }
+  assert.equal(changes, [{ key: 'k', value: 'v' }]);
+});
+
 testCluster('names the token, and keeps it off the network', async ({ serve }) => {
   const address = addressOf(await serve('a', { token: 'secret' }));
   assert.match((await errorOf(connect(address).get('k'))).message, 'requires a token');

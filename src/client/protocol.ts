@@ -139,7 +139,7 @@ export function postWith(fetch: typeof globalThis.fetch): Post {
     try {
       const init = { ...request, method: 'POST', redirect: 'manual' } as const;
       const { status, body } = await fetch(url + path, init);
-      return { status, body: body && readChunks(body) };
+      return { status, body: body && readChunks(body, request.signal) };
     } catch (error) {
       const cause = describeCause(error);
       if (NOT_CONNECTED.test(cause)) return { unsent: cause };
@@ -148,13 +148,19 @@ export function postWith(fetch: typeof globalThis.fetch): Post {
   };
 }
 
-/** Safari cannot iterate over a stream. */
-async function* readChunks(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** Safari cannot iterate over a stream, and Deno forgets the signal of a response that it has collected. */
+async function* readChunks(
+  body: ReadableStream<Uint8Array>,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   const reader = body.getReader();
+  const cancel = () => void reader.cancel().catch(() => {});
+  signal.addEventListener('abort', cancel);
   try {
     for (let read = await reader.read(); !read.done; read = await reader.read()) yield read.value;
+    signal.throwIfAborted();
   } finally {
-    reader.cancel().catch(() => {});
+    cancel();
   }
 }
 
