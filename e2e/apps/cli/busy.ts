@@ -24,6 +24,7 @@ interface Busy {
 
 const calls = (...args: string[]): Busy => ({ when: 'calls', args: () => args });
 const at = (when: Busy['when'], args: Busy['args']): Busy => ({ when, args });
+const callsNode = (...args: string[]) => at('calls', ({ server }) => [...args, '--node', server]);
 const STUDY = join(dirname(KARATE), 'studies', 'karate.yaml');
 const FREE_PORTS = ['--port', '0', '--peer-port', '0'];
 
@@ -108,6 +109,14 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
     at('calls', ({ server }) => ['inspect', server]),
     at('calls', ({ server }) => ['inspect', server, '--watch']),
   ],
+  'kv put': [callsNode('kv', 'put', 'k', 'v')],
+  'kv get': [callsNode('kv', 'get', 'k')],
+  'kv delete': [callsNode('kv', 'delete', 'k')],
+  'kv list': [callsNode('kv', 'list')],
+  'kv watch': [callsNode('kv', 'watch')],
+  'kv export': [callsNode('kv', 'export')],
+  'kv import': [callsNode('kv', 'import', 'backup.json')],
+  members: [callsNode('members')],
   // This command finishes immediately.
   certificates: [],
   results: [

@@ -68,7 +68,7 @@ test('every command has a busy state in this check', async () => {
 /** Returns the names of a command and its subcommands that do something. */
 function leavesOf(command: Command): string[] {
   const below = command.commands.flatMap(leavesOf).map((name) => `${command.name()} ${name}`);
-  const isGroup = ['strategies', 'protocols', 'page'].includes(command.name());
+  const isGroup = ['strategies', 'protocols', 'page', 'kv'].includes(command.name());
   return isGroup ? below : [command.name(), ...below];
 }
 
