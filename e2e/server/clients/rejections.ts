@@ -35,10 +35,16 @@ async function withServer([program, ...words], variables, call) {
   }
 }
 
-for (const runtime of [['node'], ['deno', 'run', '-A']]) {
+// On Node, the calls outnumber the streams of a connection. Deno closes a connection that has had so many oversized ones.
+for (const [runtime, count] of [
+  [['node'], '330'],
+  [['deno', 'run', '-A'], '40'],
+]) {
   for (const [variables, method, status] of REJECTIONS) {
     await check(`${runtime[0]}: grpc-go makes 100 calls after oversized ones of ${method}`, () =>
-      withServer(runtime, variables, (address) => run(grpcGo, [address, `/${method}`, status])),
+      withServer(runtime, variables, (address) =>
+        run(grpcGo, [address, `/${method}`, status, count]),
+      ),
     );
   }
   await check(`${runtime[0]}: grpcio does too, with a list of addresses as its authority`, () =>
