@@ -88,13 +88,12 @@ export function validateOptions<Options extends NodeServiceOptions>(
   const nameOption = resolveNameOption(given);
   const problems: string[] = [];
   const reject = (problem: string): void => void problems.push(problem);
-  const options: Options & { [Key in (typeof TOKENS)[number]]?: string } = {
-    ...given,
-  };
+  const trimmed: Partial<Record<(typeof TOKENS)[number], string>> = {};
   for (const key of TOKENS) {
     if (isText(given[key]))
-      options[key] = readSecret(nameOption(key), given[key], 'expected', reject);
+      trimmed[key] = readSecret(nameOption(key), given[key], 'expected', reject);
   }
+  const options = { ...given, ...trimmed };
   problems.push(...findProblems(options), ...otherProblems);
   if (problems.length > 0) throw listProblems(problems);
   return options;
