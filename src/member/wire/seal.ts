@@ -1,13 +1,12 @@
 /** Encrypts and authenticates notes, in the format that note.proto describes. */
 import { create, fromBinary, type MessageInitShape, toBinary } from '@bufbuild/protobuf';
-import { base64Decode } from '@bufbuild/protobuf/wire';
+import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { type Note, NoteSchema, type Span, type Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { isName } from '../../base/schema/index.ts';
-import { toBase64 } from '../../base/text/base64.ts';
 import { isSealedMessage, type SealedMessage } from '../../transport/transport.ts';
 
 /** Raise it when nodes with the last number would misunderstand a note. */
@@ -29,6 +28,7 @@ const MAX_KEYS = 4096;
 const MAX_RANGES = 2048;
 /** Far beyond any that users can give, but times can still be added to it. */
 const MAX_TTL_MS = 2 ** 48;
+const NO_BYTES = new Uint8Array();
 const INFO = utf8ToBytes(NoteSchema.typeName);
 
 export type NoteInit = Omit<MessageInitShape<typeof NoteSchema>, '$typeName'>;
@@ -66,10 +66,11 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
   const ownKey = deriveKey(tokens[0], start);
   /** The keys of other starts. Only one that has opened a note gets here, so strangers cannot fill it. */
   const keys = new Map<string, Uint8Array>();
+  const encodeWrites = createWriteEncoder();
   let counter = 0;
 
   function decrypt({ name, sealed }: SealedMessage, request?: SealedMessage): Opened {
-    const bytes = base64Decode(sealed);
+    const bytes = fromBase64(sealed);
     const id = sealed.slice(0, START_LENGTH);
     const known = keys.get(id);
     const theirs = bytes.subarray(0, START_BYTES);
@@ -89,13 +90,13 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
   return {
     name,
     origin: toOrigin(start),
-    seal(note, request) {
+    seal({ writes = [], ...note }, request) {
       const header = new Uint8Array(HEADER_BYTES);
       new DataView(header.buffer).setBigUint64(HEADER_BYTES - 8, BigInt(++counter));
       header.set(start);
       const plain = toBinary(NoteSchema, create(NoteSchema, note));
       const text = createCipher(ownKey, header, name, request).encrypt(
-        concatBytes(PREAMBLE, plain),
+        concatBytes(PREAMBLE, plain, encodeWrites(writes)),
       );
       return { name, sealed: toBase64(concatBytes(header, text)) };
     },
@@ -105,6 +106,23 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
       const opened = attempt(() => decrypt(message, request));
       return opened && isValid(opened.note) ? opened : null;
     },
+  };
+}
+
+/**
+ * Returns a function that encodes a note with only writes, which protobuf joins with the note before it. It remembers the
+ * latest, because a broadcast sends the same writes to many members.
+ */
+function createWriteEncoder(): (writes: NonNullable<NoteInit['writes']>) => Uint8Array {
+  let latest = { writes: [] as unknown[], bytes: NO_BYTES };
+  return (writes) => {
+    if (writes.length === 0) return NO_BYTES;
+    const isSame =
+      writes.length === latest.writes.length &&
+      writes.every((write, index) => write === latest.writes[index]);
+    if (!isSame)
+      latest = { writes: [...writes], bytes: toBinary(NoteSchema, create(NoteSchema, { writes })) };
+    return latest.bytes;
   };
 }
 
@@ -119,7 +137,7 @@ function deriveKey(token: string, start: Uint8Array): Uint8Array {
 }
 
 function createCipher(key: Uint8Array, header: Uint8Array, name: string, request?: SealedMessage) {
-  const answered = base64Decode(request?.sealed.slice(0, HEADER_LENGTH) ?? '');
+  const answered = fromBase64(request?.sealed.slice(0, HEADER_LENGTH) ?? '');
   const data = concatBytes(Uint8Array.of(request ? 1 : 0), answered, utf8ToBytes(name));
   return chacha20poly1305(key, header.slice(HEADER_BYTES - NONCE_BYTES, HEADER_BYTES), data);
 }

@@ -1,7 +1,7 @@
 /** Tables of latencies between regions, including the built-in table. */
 
+import { toBase64 } from '@exodus/bytes/base64.js';
 import * as z from 'zod';
-import { toBase64 } from '../../../base/text/base64.ts';
 
 /**
  * The maximum number of regions. Even in packed form, a table with this many regions takes up half of the maximum size
