@@ -40,7 +40,9 @@ function preferLittleMemory() {
   for (const name of ['child_process', 'crypto', 'dns/promises', 'fs/promises', 'https'])
     process.getBuiltinModule(`node:${name}`);
   const v8 = process.getBuiltinModule('node:v8');
-  v8.setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=20 --no-turbofan');
+  v8.setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=20');
+  // Without the checks, code that is compiled meanwhile would stay slow after a busy node has turned the compiler on.
+  v8.setFlagsFromString('--no-turbofan --force-emit-interrupt-budget-checks');
 }
 
 /**
