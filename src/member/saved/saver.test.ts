@@ -97,4 +97,22 @@ test('a save that rejects without a reason shows in health until one succeeds', 
     assert.is(await readHealth(a), '200 SERVING');
   }));
 
+test('after a save for many callers, the next one waits for more than the first', () =>
+  withNetwork(async (network) => {
+    const { a, storage, hung } = await start(network);
+    const many = Promise.all([...'12345'].map((key) => a.put(key, 'v')));
+    await network.pass(100);
+    hung[0]();
+    await many;
+    const first = a.put('first', 'v');
+    await network.pass(0);
+    const second = a.put('second', 'v');
+    await network.pass(2);
+    hung[1]();
+    await Promise.all([first, second]);
+    assert.match(await storage.load(), 'second');
+    assert.is(hung.length, 2);
+    storage.save = () => {};
+  }));
+
 test.run();

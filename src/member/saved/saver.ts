@@ -4,6 +4,8 @@ import type { Log } from '../../base/log.ts';
 
 /** How long callers wait for a save, in milliseconds. */
 export const SAVE_DEADLINE = 5000;
+/** After a save for this many callers, the next waits for more of them, as with PostgreSQL's `commit_delay`. */
+const GROUP = { callers: 5, waitMs: 1 };
 const FAILURE = 'the node could not save its state';
 /** The reason of a GossipError. */
 export const DISK_FULL = 'DiskFull';
@@ -55,6 +57,8 @@ export function createSaver(
   let latest = isSaved ? { revision: revision(), done: Promise.resolve(true) } : null;
   let next: PromiseWithResolvers<boolean> | null = null;
   let queue = Promise.resolve();
+  /** Those that wait for the next save, and those of the one before. */
+  const callers = { next: 0, latest: 0 };
   let isOverdue = false;
   let failure: string | null = null;
 
@@ -69,6 +73,7 @@ export function createSaver(
       return latest.done;
     if (next === null) queue = queue.then(saveNext);
     next ??= Promise.withResolvers();
+    callers.next++;
     return next.promise;
   }
 
@@ -86,6 +91,10 @@ export function createSaver(
   }
 
   async function saveNext(): Promise<void> {
+    if (callers.latest >= GROUP.callers)
+      await new Promise((resolve) => setTimeout(resolve, GROUP.waitMs));
+    callers.latest = callers.next;
+    callers.next = 0;
     if (next === null) return;
     const { promise, resolve } = next;
     next = null;
