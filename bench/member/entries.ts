@@ -14,6 +14,7 @@ const VALUE_BYTES = 100;
 const JOINERS = 3;
 const MAX_JOINER_RATIO = 4;
 const MAX_SETTLING_MS = 5000;
+const STEADY = { members: 40, perSecond: 50, maxRatio: 2 };
 
 export const ENTRY_ROWS: Rows = {
   async writes({ gossip, memberlist, eager }) {
@@ -29,6 +30,7 @@ export const ENTRY_ROWS: Rows = {
   async joiner({ gossip, memberlist }) {
     for (const delay of DELAYS) await compareJoiners([gossip, memberlist], delay);
   },
+  steady: ({ gossip }) => measureSteady(gossip, DELAYS[0]),
   async storm({ gossip }) {
     for (const delay of DELAYS) {
       for (const writers of [1, SURVIVORS]) await measureStorm(gossip, delay, writers);
@@ -68,6 +70,44 @@ async function compareJoiners(systems: System[], delay: number): Promise<void> {
   report(
     `${delay} ms, a joiner gets ${KEYS} keys: ${ratio.toFixed(2)} times memberlist's time (${times[0].join(', ')} ms beside ${times[1].join(', ')} ms)`,
     ratio <= MAX_JOINER_RATIO ? [] : [`the target is at most ${MAX_JOINER_RATIO}`],
+  );
+}
+
+/** Writes keys at an interval, and returns the median time until all members had one of the last hundred. */
+async function timeWrites(
+  cluster: RealCluster,
+  name: string,
+  { count, intervalMs, writers }: Record<'count' | 'intervalMs' | 'writers', number>,
+): Promise<number> {
+  const written: [key: string, time: number][] = [];
+  const begin = Date.now();
+  for (let index = 0; index < count; index++) {
+    await sleep(Math.max(begin + index * intervalMs - Date.now(), 0));
+    const key = `${name}-${index}.`;
+    written.push([key, Date.now()]);
+    cluster.write('put', key, VALUE_BYTES, index % writers);
+  }
+  await sleep(1000);
+  const times: number[] = [];
+  for (const [key, time] of written.slice(-100))
+    times.push((await findArrival(cluster, key, 1)) - time);
+  return median(times);
+}
+
+/** The lone writes come last, when the code is as warm. */
+async function measureSteady(system: System, delay: number): Promise<void> {
+  const { members, perSecond, maxRatio } = STEADY;
+  const cluster = await createRealCluster(system, delay);
+  await join(cluster, [members]);
+  const load = { count: 5 * perSecond, intervalMs: 1000 / perSecond };
+  const ofAll = await timeWrites(cluster, 'all', { ...load, writers: members });
+  const ofOne = await timeWrites(cluster, 'one', { ...load, writers: 1 });
+  const lone = await timeWrites(cluster, 'lone', { count: 21, intervalMs: 300, writers: 1 });
+  cluster.close();
+  const ratio = Math.max(ofOne, ofAll) / lone;
+  report(
+    `${delay} ms, ${perSecond} writes a second among ${members} members: ${ratio.toFixed(2)} times a lone write's time (${ofOne} ms from one writer and ${ofAll} ms from all, beside ${lone} ms)`,
+    ratio <= maxRatio ? [] : [`the target is at most ${maxRatio}`],
   );
 }
 

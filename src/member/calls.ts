@@ -11,6 +11,7 @@ import type { Repair } from './repair/repair.ts';
 import { createRoundTrips, type RoundTrips } from './round-trips.ts';
 import type { Payload } from './settings.ts';
 import type { Store } from './store/store.ts';
+import type { Traffic } from './traffic.ts';
 import type { NoteInit, Opened } from './wire/seal.ts';
 import type { Wire } from './wire/wire.ts';
 
@@ -18,6 +19,8 @@ type Outcome = PeerReply<Opened>;
 
 /** Each call to a frozen peer holds a connection until its deadline, which is many turns if the period is short. */
 const MAX_OPEN_PROBES = 4;
+/** In a storm, stores always differ, and a repair would mostly fetch what is on its way. So only this share of turns compares. */
+const STORM_COMPARING_SHARE = 0.1;
 const STOPPING: Outcome = { kind: 'unreachable', reason: 'this node is stopping' };
 
 /** Once the member is stopping, its open calls are abandoned, and only those with a signal are made. */
@@ -48,11 +51,12 @@ export interface CallParts {
   readonly wire: Wire;
   readonly repair: Repair;
   readonly neighbors: Neighbors;
+  readonly traffic: Traffic;
   readonly stopping: AbortSignal;
 }
 
 export function createCalls(
-  { store, wire, repair, neighbors, stopping }: CallParts,
+  { store, wire, repair, neighbors, traffic, stopping }: CallParts,
   payload?: Payload,
 ): Calls {
   const counters = createCounters();
@@ -71,7 +75,7 @@ export function createCalls(
 
   /** Resolves to the first reply. */
   async function call(peer: Peer, fields: NoteInit, signal: AbortSignal): Promise<Outcome> {
-    const compares = fields.writes === undefined;
+    const { compares = true } = fields;
     const position = store.position();
     const hash = store.hash();
     const pulled = compares ? repair.pulled(peer) : 0;
@@ -123,7 +127,8 @@ export function createCalls(
 
   async function exchange(peer: Peer, signal: AbortSignal, writes?: Write[]): Promise<Outcome> {
     const value = payload?.value();
-    const reply = await call(peer, { value, writes }, signal);
+    const compares = !writes && (!traffic.isStorm() || Math.random() < STORM_COMPARING_SHARE);
+    const reply = await call(peer, { value, writes, compares }, signal);
     if (signal.aborted) return reply;
     const outcome = takePayload(peer.name, reply, value);
     counters[outcome.kind === 'reply' ? 'initiated' : outcome.kind]++;

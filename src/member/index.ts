@@ -22,6 +22,7 @@
  *
  * **Broadcast** (membership/relay.ts, graph-broadcast.ts). A new write goes out at once, at a limited rate (pace.ts).
  * Among members, it enters each zone once, and goes down a tree. In a graph, each node passes it on to its neighbors.
+ * In a storm of entries (traffic.ts), members share that rate, and compare their stores less often.
  *
  * **Anti-entropy** (repair/). If the hashes differ in the call of a turn, the two stores are repaired by push and pull,
  * in pages. Heads, which say what the receiver has seen of each origin, leave that out. This brings whatever a broadcast

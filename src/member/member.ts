@@ -18,6 +18,7 @@ import type { MemberSettings, PartnerChoice, Payload } from './settings.ts';
 import { createEntries, type Entries } from './store/entries.ts';
 import { createOwners } from './store/owners.ts';
 import { createStore } from './store/store.ts';
+import { createTraffic } from './traffic.ts';
 import { createSeal, type NoteInit, type Opened } from './wire/seal.ts';
 import { createWire } from './wire/wire.ts';
 
@@ -77,7 +78,7 @@ export function createMember(
   const wire = createWire({ seal, transport, store, identity, stopping }, settings);
   const repair = createRepair(store, wire, stopping);
   const neighbors = createNeighbors(choice, settings);
-  const lower = { store, identity, wire, repair, neighbors, stopping };
+  const lower = { store, identity, wire, repair, neighbors, traffic: createTraffic(), stopping };
   const calls = createCalls(lower, payload);
   const list = createMemberList(settings);
   const parts = { ...lower, calls, list, broadcasts: { count: 0 } };

@@ -8,5 +8,5 @@ const utf8 = new TextEncoder();
 /** Returns the length of a text in UTF-8. */
 export function countBytes(text = ''): number {
   // Encoding allocates, which takes far longer than this test.
-  return /\P{ASCII}/u.test(text) ? utf8.encode(text).length : text.length;
+  return /[\u0080-\uffff]/.test(text) ? utf8.encode(text).length : text.length;
 }

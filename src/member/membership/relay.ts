@@ -1,17 +1,21 @@
 /** Passes writes down the tree of the ring. Each branch has one open hand-over, and the writes that add up go together. */
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
-import { BROADCAST_BYTES, createPace } from '../pace.ts';
+import { CALL_MS, createPace } from '../pace.ts';
 import type { Parts } from '../parts.ts';
-import { measureSent, toSent } from '../store/write.ts';
-import { findSubject } from './record.ts';
+import { isEntry, type Slot } from '../store/write.ts';
+import { type Backlog, createBacklog } from './backlog.ts';
 import { type Branch, DEPTH, type Ring, type RingMember } from './ring.ts';
 
 /** For so long, a delegate that was slow is tried last. */
 const AVOID_MS = 10_000;
+/** What a wave with entries takes of the pace, however many calls it has: up to 66 writes a second do not wait. */
+const WAVE_MS = 15;
+/** The most that it takes if answers are slow. */
+const MAX_WAVE_MS = 1500;
 
 interface Queue {
   branch: Branch;
-  readonly writes: Map<string, Write>;
+  readonly backlog: Backlog;
   isBusy: boolean;
 }
 
@@ -29,28 +33,38 @@ export interface Relay {
   finish(signal: AbortSignal): void;
 }
 
-export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring: Ring): Relay {
+export function createRelay(
+  { store, calls, neighbors, traffic, broadcasts, stopping }: Parts,
+  ring: Ring,
+): Relay {
   const queues = new Map<string, Queue>();
   /** The writes that are in no queue yet, by depth. */
-  const pending = new Map<number, Write[]>();
-  /** The widest arc for which each write has been passed on. Both a slow delegate and its stand-in may bring it. */
-  const passed = new WeakMap<Write, number>();
+  const pending = new Map<number, Slot[]>();
   const avoidedUntil = new WeakMap<RingMember, number>();
-  const schedule = createPace(flush, broadcasts, stopping);
+  const schedule = createPace(flush, broadcasts, stopping, charge);
 
-  function enqueue(branch: Branch, writes: readonly Write[]): void {
-    const queue = queues.get(branch.id) ?? { branch, writes: new Map(), isBusy: false };
+  /**
+   * Each member gets one call from a wave. So in a storm, the writers share the rate, as RTP's senders share that of their
+   * reports (RFC 3550, 6.2), and they slow down further if the answers do.
+   */
+  function charge(count: number): number {
+    const writers = traffic.countWriters();
+    if (writers === 0 || count === 0) return count * CALL_MS;
+    if (!traffic.isStorm()) return count * Math.min(CALL_MS, WAVE_MS / neighbors.peers.size);
+    const patience = Math.min(calls.patience(ring.members[ring.rank()]), MAX_WAVE_MS);
+    return Math.max(Math.min(count, writers) * CALL_MS, patience);
+  }
+
+  function enqueue(branch: Branch, slots: readonly Slot[]): void {
+    const queue = queues.get(branch.id) ?? { branch, backlog: createBacklog(), isBusy: false };
     queue.branch = branch;
     queues.set(branch.id, queue);
-    for (const write of writes) queue.writes.set(write.key, write);
-    // Keys may come and go faster than a branch takes them.
-    if (queue.writes.size <= 2 * store.slots.size) return;
-    for (const key of queue.writes.keys()) if (!store.slots.has(key)) queue.writes.delete(key);
+    queue.backlog.add(slots);
   }
 
   function distribute(): void {
-    for (const [depth, writes] of pending)
-      for (const branch of ring.divide(depth)) enqueue(branch, writes);
+    for (const [depth, slots] of pending)
+      for (const branch of ring.divide(depth)) enqueue(branch, slots);
     pending.clear();
   }
 
@@ -61,35 +75,20 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     return idle.length;
   }
 
-  function takePage({ writes }: Queue): Write[] {
-    const page: Write[] = [];
-    let bytes = 0;
-    for (const [key, write] of writes) {
-      const slot = store.slots.get(key);
-      // A write that has replaced it travels on its own.
-      if (slot?.write === write) {
-        bytes += measureSent(slot);
-        if (bytes > BROADCAST_BYTES && page.length > 0) break;
-        page.push(toSent(slot));
-      }
-      writes.delete(key);
-    }
-    return page;
-  }
-
   /** The further pages of a backlog do not wait for the pace. */
   async function drain(queue: Queue): Promise<void> {
+    const { backlog } = queue;
     queue.isBusy = true;
     for (let hasMore = true; hasMore; ) {
-      const page = takePage(queue);
-      hasMore = queue.writes.size > 0;
+      const page = backlog.takePage();
+      hasMore = !backlog.isEmpty();
       if (page.length === 0 || (await handOver(queue.branch, page))) continue;
       if (queue.branch.depth === DEPTH.cluster) pass(page, DEPTH.cluster);
-      else if (hasMore) queue.writes.clear();
+      else if (hasMore) backlog.clear();
       break;
     }
     queue.isBusy = false;
-    if (queue.writes.size === 0) queues.delete(queue.branch.id);
+    if (backlog.isEmpty()) queues.delete(queue.branch.id);
     else schedule();
   }
 
@@ -128,32 +127,42 @@ export function createRelay({ store, calls, broadcasts, stopping }: Parts, ring:
     return Promise.race([taken.promise, Promise.all(open).then(() => false)]);
   }
 
+  function findSlot({ key, origin, seq }: Write): Slot | undefined {
+    const slot = store.slots.get(key);
+    return slot?.write.origin === origin && slot.write.seq === seq ? slot : undefined;
+  }
+
   function pass(writes: readonly Write[], depth: number): void {
-    if (depth === DEPTH.none || depth >= DEPTH.member) return;
-    for (const { key, origin, seq } of writes) {
-      const kept = store.slots.get(key)?.write;
-      if (kept?.origin !== origin || kept.seq !== seq || (passed.get(kept) ?? Infinity) <= depth)
-        continue;
-      passed.set(kept, depth);
-      if (!pending.has(depth)) pending.set(depth, []);
-      pending.get(depth)!.push(kept);
-      schedule();
-    }
+    if (depth === DEPTH.none) return;
+    traffic.add(writes);
+    if (depth < DEPTH.member) for (const write of writes) passSlot(findSlot(write), depth);
+  }
+
+  function passSlot(slot: Slot | undefined, depth: number): void {
+    // Both a slow delegate and its stand-in may bring it.
+    if (slot === undefined || (slot.passedDepth || Infinity) <= depth) return;
+    slot.passedDepth = depth;
+    if (!pending.has(depth)) pending.set(depth, []);
+    pending.get(depth)!.push(slot);
+    schedule();
   }
 
   return {
     pass,
     publish(write, sponsor) {
+      const slot = findSlot(write);
+      if (slot === undefined) return;
+      traffic.add([write]);
       const substitute = sponsor && { id: '', depth: DEPTH.cluster, delegates: [sponsor] };
-      const root = findSubject(write) && !stopping.aborted && (ring.findRoot() ?? substitute);
-      if (!root) return pass([write], DEPTH.cluster);
-      enqueue(root, [write]);
+      const root = !isEntry(slot) && !stopping.aborted && (ring.findRoot() ?? substitute);
+      if (!root) return passSlot(slot, DEPTH.cluster);
+      enqueue(root, [slot]);
       schedule();
     },
     finish(signal) {
       distribute();
-      for (const queue of queues.values()) {
-        if (queue.writes.size > 0) void handOver(queue.branch, takePage(queue), signal);
+      for (const { branch, backlog } of queues.values()) {
+        if (!backlog.isEmpty()) void handOver(branch, backlog.takePage(), signal);
       }
     },
   };

@@ -2,8 +2,8 @@
  * Each write that a store has seen, by its id: it is either a value that the store holds, or in a gap. A tombstone is in
  * a gap from its arrival on, so forgetting it changes nothing here, and no hash.
  */
-import { BTree } from './btree.ts';
-import { compareIds, createSpans, type Span, type Spans, type WriteId } from './spans.ts';
+import { createIdIndex } from './id-index.ts';
+import { createSpans, type Span, type Spans, type WriteId } from './spans.ts';
 import { type Hash, hashSpan, type Slot } from './write.ts';
 
 export interface Ledger {
@@ -19,23 +19,17 @@ export interface Ledger {
 }
 
 export function createLedger(): Ledger {
-  const values = new BTree<WriteId, Slot>(undefined, compareIds);
+  const values = createIdIndex();
   const ofValues = { high: 0, low: 0 };
   const ofGaps = { high: 0, low: 0 };
   return {
     gaps: createSpans((gap: Span) => toggle(ofGaps, hashSpan(gap))),
-    find: (id) => values.get(id),
-    listValues(from, to, limit) {
-      const slots: Slot[] = [];
-      values.forRange(from, to, false, (_, slot) =>
-        slots.push(slot) === limit ? { break: true } : undefined,
-      );
-      return slots;
-    },
+    find: values.find,
+    listValues: values.list,
     tally(slot, step) {
       toggle(ofValues, slot);
-      if (step === 1) values.set(slot.write, slot);
-      else values.delete(slot.write);
+      if (step === 1) values.add(slot);
+      else values.remove(slot);
     },
     hash: () =>
       ((ofValues.high ^ ofGaps.high) >>> 11) * 2 ** 32 + ((ofValues.low ^ ofGaps.low) >>> 0),

@@ -1,10 +1,10 @@
 /** The slots of a store, with all that indexes them: by key, in the order of their arrival, by id and by time. */
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Sender } from '../wire/seal.ts';
-import { BTree } from './btree.ts';
 import { createExpiry, type Expiry } from './expiry.ts';
 import { createHeads, type Heads } from './heads.ts';
 import { createLedger, type Ledger } from './ledger.ts';
+import { createSlotLog } from './log.ts';
 import { type Span, toSpan } from './spans.ts';
 import { createTombstones } from './tombstones.ts';
 import { createSlot, createWrite, isEntry, isLapse, measureSent, type Slot } from './write.ts';
@@ -48,7 +48,7 @@ export interface Slots {
 
 export function createSlots(stopping: AbortSignal): Slots {
   const slots = new Map<string, Slot>();
-  const log = new BTree<number, Slot>(undefined, (a, b) => a - b);
+  const log = createSlotLog();
   const ledger = createLedger();
   const heads = createHeads();
   const tombstones = createTombstones();
@@ -62,8 +62,9 @@ export function createSlots(stopping: AbortSignal): Slots {
 
   /** Adds a slot to the indexes, or with -1, removes it. */
   function tally(slot: Slot, step: 1 | -1): void {
-    if (step === 1) log.set(slot.position, slot);
-    else log.delete(slot.position);
+    slot.isHeld = step === 1;
+    if (slot.isHeld) log.add(slot);
+    else log.remove(slot);
     heads.tally(slot, step);
     if (slot.write.value === undefined) {
       tombstones.tally(slot, step);
@@ -115,7 +116,7 @@ export function createSlots(stopping: AbortSignal): Slots {
   const read: Slots['read'] = (after, maxBytes, select) => {
     const writes: Write[] = [];
     let bytes = 0;
-    for (const slot of log.values(after + 1)) {
+    for (const slot of log.after(after)) {
       const write = select(slot);
       if (write === false) continue;
       bytes += measureSent(slot, write);

@@ -39,6 +39,10 @@ export interface Slot extends Hash {
   readonly arrivedAt: number;
   readonly position: number;
   readonly timer?: Timer;
+  /** False once it is replaced or forgotten. */
+  isHeld: boolean;
+  /** The depth of the widest arc to which this node has passed it on, or 0. */
+  passedDepth: number;
 }
 
 /** Whether a key is a user's, and not about a member. */
@@ -84,7 +88,19 @@ export function createSlot(write: Write, position: number, source?: Sender): Slo
   const { high, low } = value === undefined ? { high: 0, low: 0 } : hashValue(write);
   const timer = value !== undefined && ttlMs > 0 ? startTimer(write) : undefined;
   const bytes = measureWrite(key, value);
-  return { write, source, bytes, arrivedAt: Date.now(), position, timer, high, low };
+  const arrivedAt = Date.now();
+  return {
+    write,
+    source,
+    bytes,
+    arrivedAt,
+    position,
+    timer,
+    high,
+    low,
+    isHeld: false,
+    passedDepth: 0,
+  };
 }
 
 function startTimer({ key, ttlMs, doubtMs }: Write): Timer {
