@@ -26,6 +26,9 @@ import { invalid } from './rpc-errors.ts';
 import { type LoadGraph, listNodeNames, type StoredGraph, storedGraph } from './stored-graphs.ts';
 
 const SCORES = ['betweenness', 'eigenvector', 'hubScore'] as const;
+/** Betweenness only sizes the nodes of a picture, so on a larger graph it is estimated, from `SAMPLE` nodes. */
+const MAX_EXACT_NODES = 5000;
+const SAMPLE = 500;
 
 /** Implements SimulationService.getGraph. */
 export function getGraph(find: FindSimulation, loadGraph: LoadGraph, analyzer: GraphAnalyzer) {
@@ -83,7 +86,10 @@ export function getMeasure(find: FindSimulation, loadGraph: LoadGraph, analyzer:
       return { values: Array.from(communities) };
     }
     if (score === undefined) return { values: listDegrees(stored.source.graph) };
-    const sample = simulation.manifest && findBetweennessSample(simulation.manifest);
+    const isLarge = stored.source.graph.nodeCount > MAX_EXACT_NODES;
+    const sample =
+      (simulation.manifest && findBetweennessSample(simulation.manifest)) ??
+      (isLarge ? SAMPLE : null);
     const scores = await analyzer.scores(toMeasureInput(stored), score, seedOf(simulation), sample);
     return { values: Array.from(scores) };
   };

@@ -7,7 +7,7 @@ import {
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
 import { sourceHash } from '../../../../graph/content-hash.ts';
-import { ring } from '../../../../graph/generators/index.ts';
+import { ring, star } from '../../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { betweenness, eigenvector, measureGraph } from '../../../../graph/measures/index.ts';
 import { type Manifest, parseManifest } from '../../../../simulator/manifests/index.ts';
@@ -104,6 +104,18 @@ test('returns measures in full precision', () =>
         /Use one of these values: degree, community, betweenness/,
       );
     }
+  }));
+
+test('estimates the betweenness that sizes the nodes of a large graph', () =>
+  inResults(async (storage) => {
+    const labels = Array.from({ length: 5001 }, (_, node) => `node ${node}`);
+    const graphs = [sourceOf('star', { ...star(5001), labels })];
+    const { plan } = await runInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
+    const request = { folder: plan.folder, graph: 'star', measure: 'betweenness' };
+    const [hub, ...leaves] = (await reader(storage).getMeasure(request)).values;
+    const [exact] = (await betweenness(graphs[0].graph)).scores;
+    assert.ok(hub !== exact && Math.abs(hub / exact - 1) < 0.01, `${hub} instead of ${exact}`);
+    assert.is(Math.max(...leaves), 0);
   }));
 
 test('returns measures of the whole graph for the seed of the simulation', () =>

@@ -2212,7 +2212,8 @@ export type GetMeasureRequest = Message<"gossip.v1.GetMeasureRequest"> & {
   graph: string;
 
   /**
-   * degree, betweenness, eigenvector, hubScore or community.
+   * degree, betweenness, eigenvector, hubScore or community. Betweenness is estimated if the simulation did so, or
+   * if the graph has over 5,000 nodes.
    *
    * @generated from field: string measure = 3;
    */
