@@ -50,6 +50,7 @@ One of the other measurements:
   --store              expiry, ephemeral entries, a slow link, and a million short-lived keys
   --calls              the CPU of Get, Put and Write beside etcd's, which must be on the PATH
   --client             gossip kv, and a node whose watchers stall
+  --interfaces         entries and members through each interface, on the runtime at hand
   --time               the event engine up to a million nodes, and with many items
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
   --best               whole commands of gossip best, up to 100,000 nodes
@@ -75,6 +76,7 @@ try {
       store: flag,
       calls: flag,
       client: flag,
+      interfaces: flag,
       epidemics: flag,
       best: flag,
       learning: flag,
@@ -106,6 +108,8 @@ try {
     store: async () => (await import('./member/store/store.ts')).measureStore(createFolder()),
     calls: async () => (await import('./node/calls/etcd.ts')).compareWithEtcd(createFolder()),
     client: async () => (await import('./client/client.ts')).measureClient(createFolder()),
+    interfaces: async () =>
+      (await import('./client/interfaces.ts')).measureInterfaces(createFolder()),
     epidemics: async () =>
       (await import('./simulator/epidemics.ts')).compareEpidemics(createFolder()),
     best: async () => (await import('./analysis/best.ts')).measureBest(createFolder()),

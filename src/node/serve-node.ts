@@ -150,7 +150,9 @@ export async function serveNode(
     const { createNodeSite } = await import('./site.ts');
     const { nodeHandler } = await import('../server/http/connect/index.ts');
     module.flushCompileCache?.();
-    return nodeHandler(createNodeSite(opened, stopApplication, audience));
+    // Compressing a large value takes several times as long as all the rest of its call.
+    const options = { compressMinBytes: Infinity };
+    return nodeHandler(createNodeSite(opened, stopApplication, audience), options);
   }
 
   try {
