@@ -105,6 +105,18 @@ export function createTcpClient(
     }
   }
 
+  /** Of two connections, it keeps the one that has carried more, because TCP has opened its window further. */
+  function keep(key: string, socket: Socket, endsAt: number): void {
+    const other = idle.get(key)?.socket;
+    const isWorse = other !== undefined && countBytes(other) >= countBytes(socket);
+    if (socket.destroyed || isWorse || !mayKeep(socket)) {
+      socket.destroy();
+      return;
+    }
+    idle.set(key, { socket, endsAt });
+    other?.destroy();
+  }
+
   function close(): void {
     for (const { socket } of idle.values()) socket.destroy();
     idle.clear();
@@ -128,13 +140,16 @@ export function createTcpClient(
       if (reused !== null && isLate && answeredAt < startedAt) close();
       if (reused !== null && reply.kind === 'reply') answeredAt = Math.max(answeredAt, startedAt);
       const endsAt = startedAt + REUSE_WINDOW_MS[isSealed ? 'sealed' : 'plain'];
-      if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
-      else idle.set(key, { socket, endsAt });
+      keep(key, socket, endsAt);
       return reply;
     },
     findLocalAddress: (partner) => idle.get(partner)?.socket.localAddress,
     close,
   };
+}
+
+function countBytes({ bytesRead, bytesWritten }: Socket): number {
+  return bytesRead + bytesWritten;
 }
 
 /** Data on an idle connection is a goodbye, or would be taken for the next reply. */

@@ -65,6 +65,23 @@ for (const [title, isOtherCalled, connections] of [
   });
 }
 
+timedTest('of two connections, the one that has carried more is kept', async () => {
+  const client = createTcpClient();
+  const { address, sockets, close } = await connect(client);
+  const [warm] = sockets;
+  warm.pause();
+  const page = client.exchange(address, { name: 'a', sealed: 'AAAA'.repeat(1000) });
+  await client.exchange(address, MESSAGE);
+  warm.resume();
+  await page;
+  const before = warm.bytesRead;
+  await client.exchange(address, MESSAGE);
+  const after = warm.bytesRead;
+  client.close();
+  await close(0);
+  assert.ok(after > before);
+});
+
 timedTest('a partner that ends is reported, and its port is then known to be closed', async () => {
   const closed = Promise.withResolvers();
   const client = createTcpClient(undefined, undefined, { onClose: closed.resolve });
