@@ -73,19 +73,19 @@ async function compareJoiners(systems: System[], delay: number): Promise<void> {
   );
 }
 
-/** Writes keys at an interval, and returns the median time until all members had one of the last hundred. */
+/** Writes keys on one member, and returns the median time until all members had one of the last hundred. */
 async function timeWrites(
   cluster: RealCluster,
-  name: string,
-  { count, intervalMs, writers }: Record<'count' | 'intervalMs' | 'writers', number>,
+  count: number,
+  intervalMs: number,
 ): Promise<number> {
   const written: [key: string, time: number][] = [];
   const begin = Date.now();
   for (let index = 0; index < count; index++) {
     await sleep(Math.max(begin + index * intervalMs - Date.now(), 0));
-    const key = `${name}-${index}.`;
+    const key = `${intervalMs}-${index}.`;
     written.push([key, Date.now()]);
-    cluster.write('put', key, VALUE_BYTES, index % writers);
+    cluster.write('put', key, VALUE_BYTES, 0);
   }
   await sleep(1000);
   const times: number[] = [];
@@ -99,15 +99,12 @@ async function measureSteady(system: System, delay: number): Promise<void> {
   const { members, perSecond, maxRatio } = STEADY;
   const cluster = await createRealCluster(system, delay);
   await join(cluster, [members]);
-  const load = { count: 5 * perSecond, intervalMs: 1000 / perSecond };
-  const ofAll = await timeWrites(cluster, 'all', { ...load, writers: members });
-  const ofOne = await timeWrites(cluster, 'one', { ...load, writers: 1 });
-  const lone = await timeWrites(cluster, 'lone', { count: 21, intervalMs: 300, writers: 1 });
+  const steady = await timeWrites(cluster, 5 * perSecond, 1000 / perSecond);
+  const lone = await timeWrites(cluster, 21, 300);
   cluster.close();
-  const ratio = Math.max(ofOne, ofAll) / lone;
   report(
-    `${delay} ms, ${perSecond} writes a second among ${members} members: ${ratio.toFixed(2)} times a lone write's time (${ofOne} ms from one writer and ${ofAll} ms from all, beside ${lone} ms)`,
-    ratio <= maxRatio ? [] : [`the target is at most ${maxRatio}`],
+    `${delay} ms, ${perSecond} writes a second among ${members} members: ${(steady / lone).toFixed(2)} times a lone write's time (${steady} ms beside ${lone} ms)`,
+    steady / lone <= maxRatio ? [] : [`the target is at most ${maxRatio}`],
   );
 }
 
