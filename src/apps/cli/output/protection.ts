@@ -5,6 +5,8 @@ import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { isInput, startRecordingInputs } from '../../../base/runtime/input-files.ts';
+import { quoted } from '../../../base/text/index.ts';
+import { findAddedColumn } from './columns.ts';
 import { hasMark, type Mark } from './marks.ts';
 
 /** The flag of all commands that write files. */
@@ -59,6 +61,15 @@ export function checkReplaceable(output: Output, target: string): void {
   const problem = mark === undefined ? 'would be lost' : `lacks Gossip's mark of ${mark.noun}`;
   throw inputError(
     `${name}: this file exists and ${problem}; choose another name, or add --force to replace it`,
+  );
+}
+
+/** Throws GossipError `input` if the file at `next` would replace a table to which a user has added a column. */
+export async function checkColumns(output: Output, target: string, next: string): Promise<void> {
+  const column = isForced ? undefined : await findAddedColumn(target, next);
+  if (column === undefined) return;
+  throw inputError(
+    `${nameOutput(output)}: this file has ${column === '' ? 'a column without a name' : `the column ${quoted(column)}`}, which would be lost; choose another name, or add --force to replace it`,
   );
 }
 

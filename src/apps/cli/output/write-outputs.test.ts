@@ -186,4 +186,38 @@ onPosix(
   }),
 );
 
+test(
+  'keeps a table to which a user has added a column',
+  withFiles(async (run, folder) => {
+    await run(RUN);
+    const file = join(folder, 'out.csv');
+    for (const line of [
+      'results @/results --format csv --output @/out.csv',
+      `measure ${GRAPH} --nodes --output @/out.csv`,
+      `${RUN.replace('run', 'compare')} --table @/out.csv`,
+    ]) {
+      assert.is((await run(`${line} --force`)).code, 0, line);
+      const table = fs.readFileSync(file, 'utf8');
+      for (const [name, message] of [
+        ['notes', 'has the column "notes", which would be lost'],
+        ['', 'has a column without a name'],
+      ]) {
+        fs.writeFileSync(file, table.replaceAll('\n', ',mine\n').replace(',mine', `,${name}`));
+        await refuse(run, folder, line, message);
+      }
+    }
+  }),
+);
+
+test(
+  'replaces a table with other columns of its own',
+  withFiles(async (run, folder) => {
+    for (const only of ['degree', 'betweenness']) {
+      const { code } = await run(`measure ${GRAPH} --nodes --only ${only} --output @/out.csv`);
+      assert.is(code, 0);
+      assert.match(await readFile(join(folder, 'out.csv'), 'utf8'), `graph,node,${only}\n`);
+    }
+  }),
+);
+
 test.run();

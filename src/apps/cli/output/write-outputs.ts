@@ -1,7 +1,7 @@
 /** Writes the files of all commands. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { appendFile, chmod, rename, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, open, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import {
@@ -10,7 +10,7 @@ import {
   temporaryName,
   whenUnlocked,
 } from '../../../storage/file-system.ts';
-import { checkReplaceable, claim, nameOutput, type Output } from './protection.ts';
+import { checkColumns, checkReplaceable, claim, nameOutput, type Output } from './protection.ts';
 
 /** An output with its content. */
 export interface OutputFile extends Output {
@@ -122,6 +122,7 @@ async function stage(file: OutputFile, staged: StagedFile[]): Promise<void> {
   const mode = file.mode ?? fs.statSync(target, { throwIfNoEntry: false })?.mode;
   await writeFile(temporary, '', { flag: 'wx', mode: mode === undefined ? 0o666 : 0o600 });
   await append(temporary, file);
+  await sync(temporary);
   // Some file systems have no permissions.
   if (mode !== undefined) await chmod(temporary, mode & 0o777).catch(() => {});
 }
@@ -131,11 +132,18 @@ async function append(path: string, { content }: OutputFile): Promise<void> {
   else if (content !== null) await appendFile(path, content);
 }
 
+/** Without it, a power cut after the rename could leave an empty file in place of the old one. */
+async function sync(path: string): Promise<void> {
+  const file = await open(path, 'r+');
+  await file.datasync().finally(() => file.close());
+}
+
 /** Returns whether a file changes, and throws if it must not. */
 async function checkChange({ file, target, temporary }: StagedFile): Promise<boolean> {
   if (!fs.existsSync(target)) return file.content !== null;
   if (file.content !== null && (await haveSameBytes(target, temporary))) return false;
   checkReplaceable(file, target);
+  await checkColumns(file, target, temporary);
   return true;
 }
 
