@@ -14,6 +14,7 @@ import { addListedNodes } from './trees/irregular.ts';
 import { parseJsonTree } from './trees/json.ts';
 import { collectTree } from './trees/to-graph.ts';
 import { type TreeFile, toValue } from './trees/tree.ts';
+import { checkUnlinked } from './trees/unlinked.ts';
 import {
   type Account,
   createAccount,
@@ -131,7 +132,9 @@ function collectLists(
     ...[...new Set([tree, fields])].flatMap(describeUnits),
   ];
   const beside = lists.nodes || reading.isEarlier ? [] : fields.children;
-  const nodes = addListedNodes(readNodes(lists, file), beside);
+  const linked = readNodes(lists, file);
+  checkUnlinked(linked, beside, into);
+  const nodes = addListedNodes(linked, beside);
   const account = createAccount({
     names: new Set(nodes.map(({ id }) => id)),
     fields: ends,

@@ -12,6 +12,24 @@ const ROUTES = [...'abcdefghijk'].map((stop, at) => `LH,7,${stop},${'bcdefghijkl
 /** Ambiguous files, and the graph that each advice of their refusal gives. */
 const REFUSED: Case[] = [
   [
+    'hostname,ip,region\nweb-1,192.0.2.1,east\nweb-2,192.0.2.2,east\ndb-1,192.0.2.3,west\n',
+    /no two rows share a node, so this may be a list of things/,
+    'hostname–ip web-1–192.0.2.1 web-2–192.0.2.2 db-1–192.0.2.3',
+  ],
+  [
+    JSON.stringify({
+      hosts: { h1: { ip: '10.0.1.1/24' }, h2: { ip: '10.0.2.2/24' } },
+      switches: { s1: {}, s2: {} },
+      links: [
+        ['h1', 's1-p1'],
+        ['s1-p2', 's2-p2'],
+        ['h2', 's2-p1'],
+      ],
+    }),
+    /the links name nothing in "switches", but "s1-p1", "s1-p2", "s2-p2", which may be ports/,
+    'h1–s1-p1 s1-p2–s2-p2 h2–s2-p1',
+  ],
+  [
     'ID,Wahl1,Wahl2,Wahl3\n1,2,3,4\n2,1,3,4\n',
     /a person followed by the contacts of that person/,
     '1–2 1–3 1–4 2–3 2–4',
@@ -199,6 +217,8 @@ const REFUSED: Case[] = [
 
 /** Files that could be read in another way, but usually are what they seem. */
 const ORDINARY = [
+  ['source,target\na,b\nc,d\ne,f\n', 'a–b c–d e–f'],
+  ['{"hosts":["a","b"],"switches":["s"],"links":[["a","s"],["b","s"]]}', 'a–s s–b'],
   ['0,1\n1,2\n2,3\n', '0–1 1–2 2–3'],
   ['4 3\n1 2\n2 3\n1 4\n', '1–2 1–4 2–3'],
   ['1 2 3\n2 3 4\n3 4 1\n', '1–2 2–3 3–4'],

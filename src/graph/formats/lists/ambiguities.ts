@@ -12,6 +12,9 @@ import { findNamedEndpoints } from './names.ts';
 const THING =
   /^(movie|film|item|product|book|song|artist|paper|article|page|tag|group|event|club|course|project|repo)s?[ _-]?(id)?$/i;
 
+/** Fewer separate edges say little about a file. */
+const MIN_PAIRS = 3;
+
 /** Matches what people write for a node that they do not know. */
 const PLACEHOLDER = /^(-1|-9+|[?.*-]+|unknown|missing|none|null|nil|na)$/i;
 
@@ -94,7 +97,8 @@ export function reviewEdges(layout: Layout, graph: Graph, { doubt }: Collector):
     doubtSeparator(layout, first) ??
     doubtHeader(layout, first, graph) ??
     doubtKinds(layout, first, graph) ??
-    doubtLabels(layout, first, graph);
+    doubtLabels(layout, first, graph) ??
+    doubtPairs(layout, graph);
   if (found !== undefined) doubt(found);
 }
 
@@ -168,4 +172,15 @@ function doubtLabels(
   const odd = suspects.filter((word) => !inQuotes.includes(word));
   if (odd.length === 0) return;
   return msg`the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${setting({ missing: odd })} to skip the cells that contain them. If they are, use ${setting({ missing: ['none'] })}`;
+}
+
+/** A list of things with their properties, such as hosts and addresses, gives edges that touch no other. */
+function doubtPairs(
+  { rows, reading }: Layout,
+  { offsets, nodeCount, edgeCount }: Graph,
+): Message | undefined {
+  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
+  if (!isGuess || edgeCount < MIN_PAIRS) return;
+  for (let node = 0; node < nodeCount; node++) if (offsets[node + 1] - offsets[node] > 1) return;
+  return msg`no two rows share a node, so this may be a list of things, and not of links between them. If other columns hold the nodes, name them with ${setting('columns')}. If each row is an edge, use ${setting({ inputFormat: 'edgelist' })}`;
 }

@@ -17,6 +17,7 @@ import { findPeerLists } from './peers.ts';
 import { flattenRecord, PEERS } from './records.ts';
 import { convertRows, hasColumnNames, type TreeShape } from './to-columns.ts';
 import type { Tree, TreeFile } from './tree.ts';
+import { checkUnlinked } from './unlinked.ts';
 import { createAccount, listGraphFixes } from './unused.ts';
 import { describeKey, type Unwrapped, unwrapTable } from './unwrap.ts';
 
@@ -88,7 +89,9 @@ function collectEdges(unwrapped: Unwrapped, into: Collector): Found | null {
         return ends.slice(1).map((end) => ({ ...edge, target: cells[end] }));
       });
   const fields = ends.map((end) => names[end]);
-  const nodes = addListedNodes(listOtherNodes(listEdges(), []), reading.isEarlier ? [] : metadata);
+  const linked = listOtherNodes(listEdges(), []);
+  checkUnlinked(linked, metadata, into);
+  const nodes = addListedNodes(linked, reading.isEarlier ? [] : metadata);
   const fixes = listGraphFixes(() => 'list them with the other edges');
   return {
     format: collectListed(
