@@ -37,7 +37,8 @@ const OUTPUT_FILES = [
       ],
     ],
   ),
-  'Gossip recognizes an earlier output by a mark in the file, which for CSV is its leading columns.',
+  'Gossip recognizes an earlier output by a mark in the file, which for CSV is its leading columns. Any other column could be yours, so a CSV file',
+  'also needs `--force` if it would lose one. Rows and cells that you have edited are replaced.',
 ];
 
 /** Returns the blocks of the page. */

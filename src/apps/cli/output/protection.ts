@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { isInput, startRecordingInputs } from '../../../base/runtime/input-files.ts';
 import { quoted } from '../../../base/text/index.ts';
-import { findAddedColumn } from './columns.ts';
+import { findLostColumn } from './columns.ts';
 import { hasMark, type Mark } from './marks.ts';
 
 /** The flag of all commands that write files. */
@@ -64,9 +64,9 @@ export function checkReplaceable(output: Output, target: string): void {
   );
 }
 
-/** Throws GossipError `input` if the file at `next` would replace a table to which a user has added a column. */
-export async function checkColumns(output: Output, target: string, next: string): Promise<void> {
-  const column = isForced ? undefined : await findAddedColumn(target, next);
+/** Throws GossipError `input` if the file at `next` would replace a table, and lacks one of its columns. */
+export function checkColumns(output: Output, target: string, next: string): void {
+  const column = isForced ? undefined : findLostColumn(target, next);
   if (column === undefined) return;
   throw inputError(
     `${nameOutput(output)}: this file has ${column === '' ? 'a column without a name' : `the column ${quoted(column)}`}, which would be lost; choose another name, or add --force to replace it`,

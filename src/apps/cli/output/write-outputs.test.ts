@@ -199,10 +199,13 @@ test(
       assert.is((await run(`${line} --force`)).code, 0, line);
       const table = fs.readFileSync(file, 'utf8');
       for (const [name, message] of [
-        ['notes', 'has the column "notes", which would be lost'],
+        [',notes', 'has the column "notes", which would be lost'],
+        [',graph', 'has the column "graph"'],
+        [',upload', 'has the column "upload"'],
+        [',', 'has a column without a name'],
         ['', 'has a column without a name'],
       ]) {
-        fs.writeFileSync(file, table.replaceAll('\n', ',mine\n').replace(',mine', `,${name}`));
+        fs.writeFileSync(file, table.replaceAll('\n', ',mine\n').replace(',mine', name));
         await refuse(run, folder, line, message);
       }
     }
@@ -210,9 +213,9 @@ test(
 );
 
 test(
-  'replaces a table with other columns of its own',
+  'replaces a table with one that has more columns',
   withFiles(async (run, folder) => {
-    for (const only of ['degree', 'betweenness']) {
+    for (const only of ['degree', 'degree,betweenness']) {
       const { code } = await run(`measure ${GRAPH} --nodes --only ${only} --output @/out.csv`);
       assert.is(code, 0);
       assert.match(await readFile(join(folder, 'out.csv'), 'utf8'), `graph,node,${only}\n`);

@@ -143,7 +143,7 @@ async function checkChange({ file, target, temporary }: StagedFile): Promise<boo
   if (!fs.existsSync(target)) return file.content !== null;
   if (file.content !== null && (await haveSameBytes(target, temporary))) return false;
   checkReplaceable(file, target);
-  await checkColumns(file, target, temporary);
+  checkColumns(file, target, temporary);
   return true;
 }
 
