@@ -15,6 +15,7 @@ const REFUSED: Case[] = [
     'hostname,ip,region\nweb-1,192.0.2.1,east\nweb-2,192.0.2.2,east\ndb-1,192.0.2.3,west\n',
     /no two rows share a node, so this may be a list of things/,
     'hostname–ip web-1–192.0.2.1 web-2–192.0.2.2 db-1–192.0.2.3',
+    'web-1–192.0.2.1 web-2–192.0.2.2 db-1–192.0.2.3',
   ],
   [
     JSON.stringify({

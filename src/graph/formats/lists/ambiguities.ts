@@ -176,11 +176,12 @@ function doubtLabels(
 
 /** A list of things with their properties, such as hosts and addresses, gives edges that touch no other. */
 function doubtPairs(
-  { rows, reading }: Layout,
+  { rows, ends, reading, hasHeader, firstLine }: Layout,
   { offsets, nodeCount, edgeCount }: Graph,
 ): Message | undefined {
   const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
   if (!isGuess || edgeCount < MIN_PAIRS) return;
   for (let node = 0; node < nodeCount; node++) if (offsets[node + 1] - offsets[node] > 1) return;
-  return msg`no two rows share a node, so this may be a list of things, and not of links between them. If other columns hold the nodes, name them with ${setting('columns')}. If each row is an edge, use ${setting({ inputFormat: 'edgelist' })}`;
+  const withHeader = msg`. If line ${firstLine} names the columns, use ${setting({ columns: ends.map((end) => end + 1), header: true })}`;
+  return msg`no two rows share a node, so this may be a list of things, and not of links between them. If other columns hold the nodes, name them with ${setting('columns')}. If each row is an edge, use ${setting({ inputFormat: 'edgelist' })}${hasHeader || reading.header === false ? '' : withHeader}`;
 }
