@@ -108,7 +108,7 @@ export function createTcpClient(
   /** Of two connections, it keeps the one that has carried more, because TCP has opened its window further. */
   function keep(key: string, socket: Socket, endsAt: number): void {
     const other = idle.get(key)?.socket;
-    const isWorse = other !== undefined && countBytes(other) >= countBytes(socket);
+    const isWorse = other !== undefined && countCarried(other) >= countCarried(socket);
     if (socket.destroyed || isWorse || !mayKeep(socket)) {
       socket.destroy();
       return;
@@ -148,7 +148,7 @@ export function createTcpClient(
   };
 }
 
-function countBytes({ bytesRead, bytesWritten }: Socket): number {
+function countCarried({ bytesRead, bytesWritten }: Socket): number {
   return bytesRead + bytesWritten;
 }
 

@@ -138,14 +138,25 @@ function doubtHeader(
   return msg`line ${firstLine} may be a header. If so, use ${setting({ header: true })}. If it is an edge between ${quotedList(first, ' and ')}, use ${setting({ header: false })}`;
 }
 
+/** Whether neither an option nor the header says that the rows are edges. */
+function areEndsGuessed({ rows, reading }: Layout): boolean {
+  return (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
+}
+
 /** If each column numbers its own kind of nodes, some rows look like self-loops, or the header names the kinds. */
 function doubtKinds(
-  { hasHeader, ends, rows, edges, reading }: Layout,
+  layout: Layout,
   first: readonly string[],
   { labels }: Graph,
 ): Message | undefined {
-  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
-  if (!hasHeader || labels !== null || !isGuess || first.some(({ length }) => length < 2)) return;
+  const { hasHeader, ends, edges } = layout;
+  if (
+    !hasHeader ||
+    labels !== null ||
+    !areEndsGuessed(layout) ||
+    first.some(({ length }) => length < 2)
+  )
+    return;
   const hasLoop = edges.some(({ cells }) => cells[ends[0]] === cells[ends[1]]);
   if (!hasLoop && first.filter((name) => THING.test(name)).length !== 1) return;
   return msg`the columns ${quotedList(first, ' and ')} may hold different kinds of nodes. If so, use ${setting({ inputFormat: 'bipartite' })}. If a number is the same node in both, use ${setting({ inputFormat: 'edgelist' })}`;
@@ -175,12 +186,9 @@ function doubtLabels(
 }
 
 /** A list of things with their properties, such as hosts and addresses, gives edges that touch no other. */
-function doubtPairs(
-  { rows, ends, reading, hasHeader, firstLine }: Layout,
-  { offsets, nodeCount, edgeCount }: Graph,
-): Message | undefined {
-  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
-  if (!isGuess || edgeCount < MIN_PAIRS) return;
+function doubtPairs(layout: Layout, { offsets, nodeCount, edgeCount }: Graph): Message | undefined {
+  const { ends, reading, hasHeader, firstLine } = layout;
+  if (!areEndsGuessed(layout) || edgeCount < MIN_PAIRS) return;
   for (let node = 0; node < nodeCount; node++) if (offsets[node + 1] - offsets[node] > 1) return;
   const withHeader = msg`. If line ${firstLine} names the columns, use ${setting({ columns: ends.map((end) => end + 1), header: true })}`;
   return msg`no two rows share a node, so this may be a list of things, and not of links between them. If other columns hold the nodes, name them with ${setting('columns')}. If each row is an edge, use ${setting({ inputFormat: 'edgelist' })}${hasHeader || reading.header === false ? '' : withHeader}`;
