@@ -37,8 +37,7 @@ const OUTPUT_FILES = [
       ],
     ],
   ),
-  'Gossip recognizes an earlier output by a mark in the file, which for CSV is its leading columns. Any other column could be yours, so a CSV file',
-  'also needs `--force` if it would lose one. Rows and cells that you have edited are replaced.',
+  'Gossip recognizes an earlier output by a mark in the file, which for CSV is its leading columns. Any other column could be yours, so a CSV file\nalso needs `--force` if it would lose one. Rows and cells that you have edited are replaced.',
 ];
 
 /** Returns the blocks of the page. */
