@@ -3,7 +3,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import pMap from 'p-map';
 import { adjacencyText, type Graph } from '../src/graph/index.ts';
-import { findFreePorts } from '../src/server/free-ports.ts';
+import { findFreePorts } from '../src/server/free-port.fixture.ts';
 
 /** A program and its first arguments, such as `node bin/gossip.js`. */
 export type Program = readonly string[];

@@ -14,7 +14,7 @@ import { EntryService } from '../../src/base/gen/gossip/v1/entries_pb.ts';
 import { MemberService } from '../../src/base/gen/gossip/v1/members_pb.ts';
 import { median } from '../../src/base/statistics/index.ts';
 import { type Client, connect } from '../../src/client/index.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 
 /** 100,000 values of 64 KiB would exceed the limit of a store. */
 const STORES = [

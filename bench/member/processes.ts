@@ -8,7 +8,7 @@ import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { MemberService } from '../../src/base/gen/gossip/v1/members_pb.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 import { until } from '../../testing/until.ts';
 
 export const PROCESSES = 8;

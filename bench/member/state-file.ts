@@ -12,7 +12,7 @@ import { withReadyState } from '../../src/member/saved/ready-state.fixture.ts';
 import { MAX_STORE_BYTES } from '../../src/member/store/entries.ts';
 import { measureWrite } from '../../src/member/store/write.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 
 const VALUE_BYTES = 100;
 const PUTS = 1000;

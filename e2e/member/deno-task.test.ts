@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../src/base/needs.fixture.ts';
 import { childrenOf } from '../../src/hosts/executor/processes.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 import { callEntries } from './sites.ts';
 
 const ENTRY = { key: 'mode', value: 'dark' };

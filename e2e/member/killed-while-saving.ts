@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { commandLine } from '../../src/apps/cli/command.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 import { until } from '../../testing/until.ts';
 
 export type Site = ReturnType<typeof createSite>;

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../src/base/needs.fixture.ts';
 import { startNode } from '../../src/node/served-node.fixture.ts';
-import { findFreePorts } from '../../src/server/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-port.fixture.ts';
 import { until } from '../../testing/until.ts';
 
 /** News from a can reach z through any of the three nodes between them. */

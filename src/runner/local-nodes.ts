@@ -6,7 +6,7 @@ import { GossipError, type Message, msg, setting, withErrorPlace } from '../base
 import { labelOf } from '../graph/index.ts';
 import { allOrClose, type ConnectedNode, closeAll } from '../node/client.ts';
 import { NODE_VARIABLES, type Variables } from '../node/variables.ts';
-import { findFreePorts } from '../server/free-ports.ts';
+import { claimPorts, type PortClaim } from '../server/port-claim.ts';
 import { MAX_BUSY_PROCESSES, type Packing } from '../simulator/estimate/packing.ts';
 import { describeNodeServices } from '../simulator/plan/node-services.ts';
 import type { MeasuredPlanGraph } from '../simulator/run/executors/executor.ts';
@@ -62,11 +62,14 @@ export function createLocalNodes(
   let variables: readonly Variables[] = [];
   let nodes: readonly ConnectedNode[] = [];
   let supervisor: Supervisor | undefined;
+  /** It lasts as long as the nodes, because one that is down needs its ports again for a restart. */
+  let claim: PortClaim | undefined;
 
   async function close(): Promise<void> {
     closeAll(nodes);
     await Promise.all([started?.kill(), supervisor?.close()]);
     started = undefined;
+    claim?.release();
   }
 
   /** Shows the progress of a part of the start, and returns a function that counts one more. */
@@ -116,7 +119,9 @@ export function createLocalNodes(
       } = origin;
       const { nodeCount } = source.graph;
       nodeCounts.push(nodeCount);
-      const ports = await findFreePorts(2 * nodeCount);
+      claim?.release();
+      claim = await claimPorts(2 * nodeCount);
+      const { ports } = claim;
       const addresses = ports
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));

@@ -1,7 +1,7 @@
 /** A million short-lived keys on three members, while a fourth is away. */
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { until } from '../../../testing/until.ts';
 import { checkLimit } from '../figures.ts';
 import { type Program, startProgram } from '../program.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { type Site, withSites } from '../../../e2e/member/sites.ts';
 import { median } from '../../../src/base/statistics/index.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { toFrame } from '../../../src/server/http/native-grpc.ts';
 import { readPeakMemory } from '../../../testing/process-figures.ts';
 import { until } from '../../../testing/until.ts';

@@ -11,7 +11,7 @@ import {
   KARATE,
   startGossip,
 } from '../../../src/apps/cli/command.fixture.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { timedTest, within } from '../../../src/server/within.fixture.ts';
 
 const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];

@@ -16,7 +16,7 @@ import { connect } from 'node:tls';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, startGossip } from '../../../src/apps/cli/command.fixture.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { timedTest } from '../../../src/server/within.fixture.ts';
 
 /** Imitates the kubelet: files are links through `..data`, which it points at a new folder in one step. */

@@ -11,7 +11,7 @@ import * as assert from 'uvu/assert';
 import { commandLine, gossip, inFolder } from '../../../src/apps/cli/command.fixture.ts';
 import { daysAgo } from '../../../src/apps/cli/configure/days-ago.fixture.ts';
 import { shellWord } from '../../../src/base/text/index.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { timedTest } from '../../../src/server/within.fixture.ts';
 
 const GOSSIP = commandLine().flat().map(shellWord).join(' ');

@@ -9,7 +9,7 @@ import * as assert from 'uvu/assert';
 import { commandLine, gossip, inFolder } from '../../../src/apps/cli/command.fixture.ts';
 import { withReadyState } from '../../../src/member/saved/ready-state.fixture.ts';
 import { readNodeOptions } from '../../../src/node/environment.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { requestStatus } from '../../../src/server/http/status.fixture.ts';
 import { ROLE_NAMES } from '../../../src/server/tls/credentials.ts';
 import { timedTest } from '../../../src/server/within.fixture.ts';

@@ -11,7 +11,7 @@ import * as assert from 'uvu/assert';
 import { EntryService, Gossip } from '../../../src/apps/library/client.ts';
 import { createNodeService } from '../../../src/apps/server-library/service.ts';
 import { withPeer } from '../../../src/node/served-node.fixture.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { timedTest } from '../../../src/server/within.fixture.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';

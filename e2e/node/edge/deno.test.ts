@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { MAX_STORE_BYTES } from '../../../src/member/store/entries.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';
 import { DENO } from '../deno/entries.ts';

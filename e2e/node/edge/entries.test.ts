@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';
 import { DENO } from '../deno/entries.ts';

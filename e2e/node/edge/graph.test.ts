@@ -10,7 +10,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossipWith } from '../../../src/apps/cli/command.fixture.ts';
 import { Gossip, NewsService } from '../../../src/apps/library/client.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { launchChromium } from '../../../testing/chromium.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';

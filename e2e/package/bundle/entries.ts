@@ -3,7 +3,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { waitFor } from './ask.ts';
 
 const [, , program, folder] = process.argv;

@@ -10,7 +10,7 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { inFolder } from '../../../src/apps/cli/command.fixture.ts';
 import { SimulationService } from '../../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../../src/base/gen/grpc/health/v1/health_pb.ts';
-import { findFreePorts } from '../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../src/server/free-port.fixture.ts';
 import { withNginx } from '../../../testing/nginx.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 import { serve } from '../../apps/web-ui/served.ts';

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { parseAddress } from '../../server/address.ts';
-import { findFreePorts } from '../../server/free-ports.ts';
+import { findFreePorts } from '../../server/free-port.fixture.ts';
 import type { Credentials } from '../../server/tls/credentials.ts';
 import { makeCertificates } from '../../server/tls/make-certificates.ts';
 import { within } from '../../server/within.fixture.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { childrenOf } from '../../../../src/hosts/executor/processes.fixture.ts';
-import { findFreePorts } from '../../../../src/server/free-ports.ts';
+import { findFreePorts } from '../../../../src/server/free-port.fixture.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { readHistory } from '../grpcurl.ts';
 import { keep } from '../kept.ts';

@@ -8,7 +8,7 @@ import { NodeService } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { VERSION } from '../../../base/runtime/version.ts';
 import { withHosts } from '../../../hosts/server/host.fixture.ts';
 import { serveNode } from '../../../node/index.ts';
-import { findFreePorts } from '../../../server/free-ports.ts';
+import { findFreePorts } from '../../../server/free-port.fixture.ts';
 import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { timedTest } from '../../../server/within.fixture.ts';
 import { gossipWith, inFolder } from '../command.fixture.ts';
