@@ -148,6 +148,8 @@ export interface OutcomeDeclaration {
    * on the mean is then tested without an assumption about rare runs.
    */
   readonly ceiling?: 'nodes' | 'duration';
+  /** Set if the outcome is the moment at which this share of the nodes holds the final value. */
+  readonly milestone?: number;
   /** Whether the value can be null. That happens if a run ends before the outcome is determined. */
   readonly isNullable?: true;
   /** How to treat unfinished runs. If absent, a null value means unknown. */

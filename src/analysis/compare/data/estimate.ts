@@ -99,7 +99,9 @@ export function estimate(
   const detected = isDetection(statistic) ? detectedIn(experiments) : 1;
   const isLeaveTime = statistic.subject === 'leaves' && statistic.dimension === 'time';
   const known = isLeaveTime ? meanShare(experiments, 'leaves_known') : 1;
-  const share = poolsRuns(statistic) ? arrivedShare(experiments) : deliveredIn(experiments);
+  const share = poolsRuns(statistic)
+    ? arrivedShare(experiments, statistic)
+    : deliveredIn(experiments);
   const delivered = isPlainDelivery(statistic) ? 1 : (share ?? 1);
   return {
     ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),

@@ -29,8 +29,6 @@ export interface RunDeliveries {
   readonly delays: Delays;
   /** In milliseconds; NaN if the run has no deadline. */
   readonly deadline: number;
-  /** The deliveries to nodes that were not simulated, if they count as late. */
-  readonly leftOut?: number;
 }
 
 /** A run's deliveries, judged by a time limit. `late` includes `pending`. */
@@ -70,11 +68,17 @@ export function readDeliveries(
       .filter((run) => run.delivery_histogram)
       .map((run) => ({
         run,
-        delays: delaysOf(run),
+        delays: addNeverDelivered(
+          delaysOf(run),
+          countsLeftOut ? countLeftOutDeliveries(experiment, run) : 0,
+        ),
         deadline: Number(experiment.settings.deadline_ms),
-        ...(countsLeftOut && { leftOut: countLeftOutDeliveries(experiment, run) }),
       })),
   );
+}
+
+function addNeverDelivered(delays: Delays, count: number): Delays {
+  return count === 0 ? delays : { ...delays, missing: [...delays.missing, [Infinity, count]] };
 }
 
 /** Counts the deliveries of a run's published items that the nodes outside the simulated component would need. */
@@ -123,10 +127,10 @@ export function countLate(
 
 /** Counts the deliveries that missed the run's deadline. The run's own count is exact, unlike its histogram. */
 export function countMissedDeadline(deliveries: RunDeliveries): LateDeliveries {
-  const { run, deadline, leftOut = 0 } = deliveries;
+  const { run, deadline } = deliveries;
   const { total, pending } = countLate(deliveries, deadline);
-  const late = total - Math.round(total * run.delivered_in_time!);
-  return { total: total + leftOut, pending, late: late + leftOut };
+  const inTime = Math.round(countDelays(delaysOf(run)) * run.delivered_in_time!);
+  return { total, pending, late: total - inTime };
 }
 
 /** Counts a run's expected deliveries, and as `late` those that never happened. Undefined without a histogram. */
@@ -180,8 +184,11 @@ export function pooledInterval(
 }
 
 /** Returns the share of the published items' expected deliveries that happened or were superseded. Null if there are none. */
-export function arrivedShare(experiments: readonly Experiment[]): number | null {
-  const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms' });
+export function arrivedShare(
+  experiments: readonly Experiment[],
+  { countsLeftOut }: Pick<Claim, 'countsLeftOut'> = {},
+): number | null {
+  const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms', countsLeftOut });
   return runs.length === 0 ? null : shareInTime(runs.map((run) => countLate(run, Infinity)));
 }
 

@@ -204,7 +204,7 @@ export function findSource(statistic: Statistic): Pick<Source, 'read'> & Partial
     read(run, experiment) {
       const value = source.read(run, experiment);
       return typeof value === 'number'
-        ? extendToWholeGraph(value, statistic, run, experiment)
+        ? extendToWholeGraph(value, statistic, run, experiment, source.milestone)
         : value;
     },
   };

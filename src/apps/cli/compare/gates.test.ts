@@ -6,7 +6,10 @@ import { gossip, inFolder } from '../command.fixture.ts';
 
 const FILES = {
   'split.txt': 'a b\nb c\nc a\nx y\n',
-  'study.yaml': 'graphs: [split.txt]\nseed: 1\nrepetitions: 30\nrequire: rounds>=50\n',
+  'triangle.txt': 'a b\nb c\nc a\n',
+  'two-parts.txt': 'a b\nb c\nc d\nx y\ny z\n',
+  'nearly-whole.txt': `${Array.from({ length: 400 }, (_, node) => `${node} ${(node + 1) % 400}\n${node} ${(7 * node + 3) % 400}\n`).join('')}x y\n`,
+  'study.yaml': 'graphs: [triangle.txt]\nseed: 1\nrepetitions: 30\nrequire: rounds>=50\n',
 };
 
 const call = (command: string, file: string, flags: string) =>
@@ -18,7 +21,7 @@ const call = (command: string, file: string, flags: string) =>
       join(folder, 'results'),
     ),
   );
-const compare = (flags: string) => call('compare', 'split.txt', `--seed 1 ${flags}`);
+const compare = (flags: string, file = 'split.txt') => call('compare', file, `--seed 1 ${flags}`);
 
 test('a limit sets the exit code, unless that is turned off', async () => {
   for (const [flags, expected] of [
@@ -29,7 +32,7 @@ test('a limit sets the exit code, unless that is turned off', async () => {
     ['--repetitions 2 --require rounds<=50', 3],
     ['--repetitions 2 --minimize rounds', 0],
   ] as const)
-    assert.is((await compare(flags)).code, expected, flags);
+    assert.is((await compare(flags, 'triangle.txt')).code, expected, flags);
 });
 
 test('so does a limit in a study file', async () => {
@@ -57,9 +60,38 @@ for (const [flags, limit, expected] of [
   });
 }
 
-test('other limits cover the simulated component', async () => {
-  const limits = 'published:median>=0.9,delivery_max_ms<1s';
-  assert.is((await compare(`--protocol flood --repetitions 30 --require ${limits}`)).code, 0);
+for (const [flags, limits] of [
+  ['', 't99<=10 t90:p90<=10 rounds<=10 messages<=1000'],
+  ['--start source --source a', 't50<=10 t50<=10,reached>=0.4'],
+  ['--start source --source a --schedule asynchronous', 'time100<=20 time90<=20 time50<=20'],
+  ['--start source --source a --until coverage=0.9', 'rounds<=20'],
+  ['--source a --protocol si --beta 1', 't99<=20 final_size>=3 final_size>=6'],
+  ['--source a --protocol sir --beta 1 --gamma 1', 'rounds:median<=20 final_size>=6'],
+  ['--source a --protocol flood', 'delivery_max_ms<1s delivery_p99_ms<1s delivery_p90_ms<1s'],
+  ['--source a --protocol flood', 'delivery_p50_ms<1s mean_ms:median<1s published:median>=0.9'],
+  ['--source a --latency 5ms', 'delivery_p99_ms<60s duration_ms:median<60s'],
+])
+  for (const limit of limits.split(' ')) {
+    test(`${limit} ${flags} has the same verdict for the largest component as for all nodes`, async () => {
+      const judge = (connect: string) =>
+        compare(
+          `--algorithm default --repetitions 40 --require ${limit} --connect ${connect} ${flags}`.trim(),
+          'two-parts.txt',
+        );
+      const whole = await judge('none');
+      assert.is.not(whole.code, 2, whole.stderr);
+      assert.is((await judge('largest')).code, whole.code);
+    });
+  }
+
+test('a share that needs more of the component passes only if a later moment does', async () => {
+  const judge = (flags: string) =>
+    compare(`--algorithm default --start source --source 0 ${flags}`, 'nearly-whole.txt');
+  // Half of the component has the value after 5 or 6 rounds, and 90 % after 7.
+  const { code, stdout } = await judge('--require t50:median<=6');
+  assert.equal([code, stdout.includes('--connect none')], [3, true]);
+  assert.is((await judge('--require t50:median<=6 --connect none')).code, 0);
+  assert.is((await judge('--require t99<=100')).code, 0);
 });
 
 test.run();

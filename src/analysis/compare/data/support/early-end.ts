@@ -1,4 +1,5 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
+
 import { msg, setting } from '../../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, mean, separateMeans } from '../../../../base/statistics/index.ts';
 import { hasFault, isRemoval, readFaults } from '../../../../simulator/evidence/faults.ts';
@@ -8,6 +9,7 @@ import { OUTCOME } from '../../../../simulator/record/outcomes.ts';
 import { percentText } from '../../../answer/format.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from '../claim.ts';
 import { differenceProbability } from '../contrast.ts';
+import { findSimulatedShare } from '../left-out.ts';
 import { RUN_AGAIN } from '../missing-outcomes.ts';
 import type { ComparedRun } from '../samples.ts';
 
@@ -51,10 +53,15 @@ export function findUninformed(experiments: readonly Experiment[], claim: Claim)
   const { dimension, below, reference, accepts } = claim;
   if (accepts?.misses || !['rounds', 'messages'].includes(dimension)) return null;
   const needed = reference?.completeShare ?? (below === undefined ? 0 : 1);
-  if (meanInformedShare(experiments) >= needed - MISS_TOLERANCE) return null;
+  if (meanInformedShare(experiments, claim) >= needed - MISS_TOLERANCE) return null;
   if (reference && mayBeChance(experiments, reference)) return null;
-  const runs = experiments.flatMap((experiment) => experiment.runs);
-  const reached = mean(runs.map((run) => readReached(run) ?? Number.NaN));
+  const reached = mean(
+    experiments.flatMap((experiment) =>
+      experiment.runs.map(
+        (run) => (readReached(run) ?? Number.NaN) * findSimulatedShare(experiment, claim),
+      ),
+    ),
+  );
   if (Number.isNaN(reached))
     return {
       reason: 'incomplete',
@@ -75,20 +82,34 @@ function mayBeChance(
   experiments: readonly Experiment[],
   { mostComplete, level }: NonNullable<Claim['reference']>,
 ): boolean {
-  const [own, best] = [experiments, mostComplete].map(listInformedShares);
+  const [own, best] = [experiments, mostComplete].map((some) => listInformedShares(some, {}));
   if (Math.min(own.length, best.length) < MIN_VALUES_FOR_INTERVAL) return false;
   return differenceProbability(separateMeans(own, best)) >= level;
 }
 
 /** Implements Kind.completeShare. */
-export function meanInformedShare(experiments: readonly Experiment[]): number {
-  return mean(listInformedShares(experiments));
+export function meanInformedShare(experiments: readonly Experiment[], claim: Claim): number {
+  return mean(listInformedShares(experiments, claim));
 }
 
-function listInformedShares(experiments: readonly Experiment[]): number[] {
+function listInformedShares(
+  experiments: readonly Experiment[],
+  claim: Pick<Claim, 'countsLeftOut'>,
+): number[] {
   return experiments.flatMap((experiment) =>
-    experiment.runs.map((run) => informedShare(experiment, run)),
+    experiment.runs.map(
+      (run) =>
+        informedShare(experiment, run) *
+        shareOfGoal(experiment, run, findSimulatedShare(experiment, claim)),
+    ),
   );
+}
+
+/** Returns how much of its goal a run meets in the whole graph, if it has met it in the simulated share of the nodes. */
+function shareOfGoal({ settings }: Experiment, run: ComparedRun, simulated: number): number {
+  if (simulated === 1 || canDieOut(settings) || settings.until_fixed !== undefined) return 1;
+  const goal = Number(settings.until_coverage ?? 1);
+  return Math.min(1, (simulated * Math.max(goal, readReached(run) ?? 0)) / goal);
 }
 
 /** Returns null for a run that was cut off, and whose row is too old to have its reach. */

@@ -1,20 +1,24 @@
 /** Detects timed runs that look fast and cheap only because they missed items or crashes. */
+
 import { msg, setting } from '../../../../base/errors/index.ts';
 import { mean } from '../../../../base/statistics/index.ts';
 import { percentText } from '../../../answer/format.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from '../claim.ts';
 import { deliveredWord, missingShare } from '../cut-short.ts';
+import { findSimulatedTargets } from '../left-out.ts';
 import { poolsRuns } from '../pooled.ts';
 
 /**
  * Implements Kind.completeShare. For a claim about detection, this is the share of crashes that were detected.
  * Otherwise, it is the share of (item, node) pairs that were delivered or superseded.
  */
-export function completeShare(experiments: readonly Experiment[], { subject }: Claim): number {
+export function completeShare(experiments: readonly Experiment[], claim: Claim): number {
   return mean(
     experiments.flatMap((experiment) =>
       experiment.runs.map((run) =>
-        subject === 'detection' ? (run.detected ?? 1) : 1 - missingShare(experiment, run),
+        claim.subject === 'detection'
+          ? (run.detected ?? 1)
+          : (1 - missingShare(experiment, run)) * findSimulatedTargets(experiment, run, claim),
       ),
     ),
   );

@@ -22,6 +22,7 @@ import { hasTrait } from '../../data/traits.ts';
 import { findObjection } from '../findings/support.ts';
 import { describeExceeding } from './deadline.ts';
 import { type Judgment, testRequirement } from './hypothesis-tests.ts';
+import { checkMilestone } from './milestone.ts';
 import { assumesNoOutliers, isUpper, type Requirement } from './requirement.ts';
 import { findMissingScale } from './scale.ts';
 
@@ -54,7 +55,8 @@ export function evaluateRequirement(
     judgment.objection ??
     checkScale(samples, requirement) ??
     checkVacuousRuns(samples, requirement, level, judgment) ??
-    checkResolution(samples, requirement, level, judgment);
+    checkResolution(samples, requirement, level, judgment) ??
+    checkMilestone(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
   const isCatchUp = statistic.subject === 'holdings' && statistic.dimension === 'time';
   if (judgment.verdict === 'fails' && isCatchUp) {

@@ -4,7 +4,6 @@ import { type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { parseAmount } from '../../../../base/schema/units.ts';
 import type { OutcomeDimension } from '../../../../simulator/record/outcome-declaration.ts';
 import { OUTCOME, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
-import { isShareOfReach } from '../../data/left-out.ts';
 import { parseStatistic, questionError } from '../../data/parse-statistic.ts';
 import { hasCeiling, type Kinds, outcomeBounds, type Statistic } from '../../data/statistic.ts';
 import { hasTrait } from '../../data/traits.ts';
@@ -52,7 +51,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
   const counterpart = isAverage ? OUTCOME[statistic.outcome as OutcomeName]?.replacedBy : undefined;
   const isExplicit = counterpart !== undefined && name.includes(':');
   const requirement: Requirement = {
-    statistic: isShareOfReach(statistic) ? { ...statistic, countsLeftOut: true } : statistic,
+    statistic: { ...statistic, countsLeftOut: true },
     relation,
     limit,
     text: `${statistic.name}${isExplicit ? ':mean' : ''}${relation}${limit}`,
