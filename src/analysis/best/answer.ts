@@ -1,5 +1,6 @@
 /** Words the result of `gossip best`. */
 import { msg, type Spelling, setting } from '../../base/errors/index.ts';
+import { mapValues } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { KNOWLEDGE_LEVELS } from '../../strategies/describe-strategy.ts';
 import { findFavoredSide } from '../../strategies/favored-side.ts';
@@ -14,7 +15,7 @@ import {
   warnings,
   withPrecedence,
 } from '../answer/answer.ts';
-import { formatValue, textCell } from '../answer/format.ts';
+import { formatValue, listText, textCell } from '../answer/format.ts';
 import { rankingTables } from '../compare/answers/ranking.ts';
 import { MISS_TOLERANCE } from '../compare/data/claim.ts';
 import { countStoppedAtLimit } from '../compare/data/ends.ts';
@@ -23,9 +24,9 @@ import type { ComparedRow } from '../compare/questions/compared-graph.ts';
 import { compareByRounds } from '../compare/questions/comparison.ts';
 import { withScope } from '../compare/questions/findings/sentences.ts';
 import { isDefault, isInPool, nameOf, toParameterSettings } from './candidates.ts';
-import { pickRows } from './picks.ts';
+import { pickRows, type RacePick } from './picks.ts';
 import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';
-import { PRECISION, TIE } from './race.ts';
+import { PRECISION } from './race.ts';
 import { listReservations, listWarnings } from './reservations.ts';
 
 type BestData = Omit<BestAnswer, keyof Answer>;
@@ -58,7 +59,8 @@ export function createBestAnswer(
     const favor = findFavoredSide(compared.rows[index].parameterValues);
     return favor ? { ...finalist, parameters: { favor, ...finalist.parameters } } : finalist;
   };
-  const picks = pickRows(compared, finalists);
+  const picked = pickRows(compared, finalists);
+  const picks = mapValues(picked, ({ row }) => row) as Record<Race, BestRow>;
   const isAtBound = (race: string) =>
     (1 - PRECISION) * picks[race as Race].rounds < (search.lowerBound ?? 0);
   const unresolved = Object.entries(search.unresolved).map(([race, count]) => [
@@ -82,7 +84,7 @@ export function createBestAnswer(
   const rivals = finalists.filter((row) => !disputed.includes(row));
   const samples = compared.rows.map(({ sample }) => sample);
   const conclusions = [
-    ...(isConclusive ? conclude(data, rivals, samples, isDecided) : withholdWinner(graph)),
+    ...(isConclusive ? conclude(data, picked, rivals, samples, isDecided) : withholdWinner(graph)),
     ...reservations.flatMap((reservation) => restrictWinner(reservation, picks.best)),
   ];
   const table = shorten(rankingTables(comparison)[0], finalists.map(withSide), spell);
@@ -91,6 +93,12 @@ export function createBestAnswer(
     ...context(
       'compare',
       disputed.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
+    ),
+    ...context(
+      'knows',
+      isConclusive &&
+        picked.best.ties.some((row) => isDefault(picks.best) || row.knows !== picks.best.knows) &&
+        'Of rows that tie, the pick is default, or else the one whose nodes must know the least.',
     ),
     ...listWarnings(comparison, plan),
     ...describeSearch(data, isConclusive, plan.spec.runningFor),
@@ -158,6 +166,7 @@ function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling)
  */
 function conclude(
   data: BestData,
+  picked: Readonly<Record<Race, RacePick>>,
   rivals: readonly BestRow[],
   samples: readonly Sample[],
   isDecided: (race: Race) => boolean,
@@ -168,18 +177,16 @@ function conclude(
   function judge(race: Race): string {
     const row = data[race];
     if (row.unfinished > 0) return 'no finalist finished all its runs';
-    const lower = rivals.filter(
-      (rival) => isInPool(race, rival, rival.knows) && rival.rounds < row.rounds,
+    const isBehind = rivals.some(
+      (rival) =>
+        isInPool(race, rival, rival.knows) && rival.unfinished > 0 && rival.rounds < row.rounds,
     );
-    const ahead = lower.filter(({ unfinished }) => unfinished === 0);
-    const among = ahead.length < lower.length ? ' among those that always finished' : '';
-    const isTied = ahead.every(({ rounds }) => row.rounds <= (1 + TIE) * rounds);
-    if (!isTied) return `${nameOf(row)} led the trials, and no row is clearly faster${among}`;
-    const margin = ahead.length > 0 && `${100 * TIE} %`;
-    if (isDefault(row))
-      return `no candidate beat default${among}${margin ? ` by more than ${margin}` : ''}`;
-    const fastest = unresolved[race] > 0 ? 'the fastest found' : 'fastest';
-    return `${nameOf(row)} is ${fastest}${among}${margin ? `, to within ${margin}` : ''}`;
+    const among = isBehind ? ' among those that always finished' : '';
+    const { ties } = picked[race];
+    if (ties.length > 0)
+      return `the pick${among} is ${nameOf(row)}, which ties with ${listText(ties.map(nameOf))}`;
+    if (isDefault(row)) return `no candidate beat default${among}`;
+    return `${nameOf(row)} is ${unresolved[race] > 0 ? 'the fastest found' : 'fastest'}${among}`;
   }
 
   function claim(race: Race): string {

@@ -29,7 +29,7 @@ const MAX_GROWTH = 3;
 /** The first stage of a race is always run. Its earlier rounds may cost this many budgets. */
 const MAX_OVERRUN = 10;
 /** The range of the number of new runs of each finalist. */
-export const NEW_RUNS = { min: 10, max: 200 };
+export const NEW_RUNS = { min: 10, usual: 200, max: 2000 };
 
 /** Adds up costs. */
 export const sum = (values: readonly number[]): number =>
@@ -109,12 +109,18 @@ export function costOfNewRun(plans: readonly SimulationPlan[], rounds: number): 
   return costOfEach(plans, rounds) + sum(plans.map(costOfEarlierRounds));
 }
 
-/** Returns how many runs of each plan, `default` first, a budget buys, within `NEW_RUNS`. */
+/**
+ * Returns how many runs of each plan, `default` first, a budget buys, within `NEW_RUNS`.
+ *
+ * @param wanted more than usual, if the finalists are close
+ */
 export function countNewRuns(
   plans: readonly SimulationPlan[],
   rounds: number,
   budget: number,
+  wanted = 0,
 ): number {
+  const limit = Math.min(NEW_RUNS.max, Math.max(NEW_RUNS.usual, wanted));
   const cost = costOfNewRun(plans, rounds);
-  return Math.max(NEW_RUNS.min, Math.min(NEW_RUNS.max, Math.floor(budget / cost)));
+  return Math.max(NEW_RUNS.min, Math.min(limit, Math.floor(budget / cost)));
 }

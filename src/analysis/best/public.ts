@@ -46,7 +46,7 @@ export type Race = 'best' | 'bestKnowingNothing' | 'bestOriginal';
 
 /** A winner of a race, or `default`. */
 export interface Finalist extends Candidate {
-  /** The races that it won in the trials. The new runs can still refute that. */
+  /** The races that it won in the trials. The new runs decide on the pick. */
   readonly won?: readonly Race[];
   /** Its speed-up in trials with shuffled turns; null for `default`, and unless turns are ascending. */
   readonly shuffledSpeedUp: number | null;

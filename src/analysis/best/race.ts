@@ -6,7 +6,7 @@
 import { mean, studentQuantile } from '../../base/statistics/index.ts';
 
 /** Entrants within this share of the best mean count as equal. */
-export const TIE = 0.01;
+const TIE = 0.01;
 /** The share by which an entrant that the race has not ruled out may still be faster than the winner. */
 export const PRECISION = 0.02;
 /** The level of each one-sided test. There are many of them, so the pick has no confidence level. */
@@ -115,7 +115,7 @@ export async function race<Entrant>(
 }
 
 /** Of the standings within `TIE` of the first, returns the first with the lowest level. They must be sorted by mean. */
-export function pickLeader<Row extends Pick<Standing<unknown>, 'mean' | 'level'>>(
+function pickLeader<Row extends Pick<Standing<unknown>, 'mean' | 'level'>>(
   standings: readonly Row[],
 ): Row {
   const tied = standings.filter(({ mean }) => mean <= (1 + TIE) * standings[0].mean);

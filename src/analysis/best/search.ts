@@ -5,18 +5,19 @@
 
 import { inputError, msg } from '../../base/errors/index.ts';
 import { mapValues, type Settings } from '../../base/schema/record.ts';
-import { binomialTail, mean } from '../../base/statistics/index.ts';
+import { binomialTail, mean, pairedMeans, runsNeeded } from '../../base/statistics/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { countFloodingRounds } from '../../simulator/engine/rounds/flooding.ts';
 import { warnOfStrategy } from '../../simulator/plan/notices.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulator/plan/plan.ts';
 import { knowledge } from '../../strategies/describe-strategy.ts';
+import { bonferroniLevel } from '../compare/data/contrast.ts';
 import { costOf, costOfNewRun, countNewRuns, planBudget, sum } from './budget.ts';
 import { isInPool, rateKnowledge, toParameterSettings } from './candidates.ts';
 import { adviseOnUnfinished } from './conditions.ts';
 import { createSearchProgress, guessLaterStages } from './progress.ts';
 import type { Candidate, Race, Search } from './public.ts';
-import { LEVEL, type RaceResult, type RaceRules, race } from './race.ts';
+import { LEVEL, PRECISION, type RaceResult, type RaceRules, race } from './race.ts';
 import { countTrialsPerCluster } from './shared-rounds.ts';
 import {
   countUnfinished,
@@ -134,7 +135,8 @@ export async function searchBest(
   const finalists = [...new Set([baseline, ...Object.values(races).map(({ winner }) => winner)])];
 
   const plans = finalists.map(({ plan }) => ({ ...plan, maxRounds }));
-  const repetitions = countNewRuns(plans, usualRounds, CONFIRMATION_SHARE * budget);
+  const wanted = countRunsToTell(races.best.winner, finalists, trials, rules);
+  const repetitions = countNewRuns(plans, usualRounds, CONFIRMATION_SHARE * budget, wanted);
   const flooding = countFloodingRounds(
     plannedSetup(basePlan, basePlan.graphs[0]),
     repetitions,
@@ -163,6 +165,28 @@ export async function searchBest(
     unresolved: mapValues(races, ({ unresolved }) => unresolved) as Search['unresolved'],
     lowerBound: flooding && mean(flooding),
   };
+}
+
+/**
+ * Returns how many runs tell the winner from the finalists that would be picked in a tie, if they are as much slower as
+ * in the trials, and at least by `PRECISION`.
+ */
+function countRunsToTell(
+  winner: Entrant,
+  finalists: readonly Entrant[],
+  { known }: Trials,
+  { level }: RaceRules<Entrant>,
+): number {
+  const counts = finalists
+    .filter((rival) => level(rival) < level(winner))
+    .map((rival) => {
+      const both = [rival, winner].map(({ plan }) => listRounds(known.get(plan)!));
+      const runs = Math.min(...both.map(({ length }) => length));
+      const means = pairedMeans(both[0].slice(0, runs), both[1].slice(0, runs));
+      const gap = Math.max(PRECISION, means.numerator / means.denominator - 1);
+      return runsNeeded(means, gap, bonferroniLevel(finalists.length - 1)) ?? 0;
+    });
+  return 100 * Math.ceil(Math.max(0, ...counts) / 100);
 }
 
 /** Tests whether trials stop at the limit significantly more often than their pairs, with McNemar's exact test. */

@@ -11,10 +11,10 @@ import {
   type Contrast,
   computeMeans,
   computeRanks,
+  differenceProbability,
   findLeaders,
   type Ranks,
 } from '../data/contrast.ts';
-import { kindOf } from '../data/kinds/index.ts';
 import type { MainOutcomes } from '../data/kinds/main-outcomes.ts';
 import type { Sample } from '../data/samples.ts';
 import { defaultStatistic, type Statistic } from '../data/statistic.ts';
@@ -150,7 +150,7 @@ export function differsInTable(
   outcome: RunOutcome,
   level: number,
 ): boolean {
-  return (kindOf(first).testDifference(computeMeans(first, other, outcome)!) ?? 1) < level;
+  return differenceProbability(computeMeans(first, other, outcome)!) < level;
 }
 
 /** Precomputes `answer` for every pair of indices, because each call is expensive. Returns a lookup function. */

@@ -99,11 +99,21 @@ test('an objection to a row that lost takes only that row out', async () => {
   assert.not.match(notes.map(({ text }) => text).join(), "Of the original's");
 });
 
-test('the pick of the race stands beside a row that is ahead by chance', async () => {
-  const { headline, best, finalists } = await answerOf(`disc.txt --seed 2 ${COLD}`);
-  assert.equal([best.algorithm, best.won], ['timetable', ['best']]);
-  assert.ok(finalists[0].rounds < 0.99 * best.rounds);
-  assert.match(headline[0], 'timetable led the trials, and no row is clearly faster: 1.75 rounds');
+test('of rows that tie, the one that needs less knowledge is picked over the winner of the trials', async () => {
+  const graph = await readGraph(readFileSync(KARATE), 'karate.yaml');
+  const algorithm = ['default', 'overdue_reach', 'overdue_betweenness'];
+  const runs = { algorithm, start: 'source', repetitions: 10, seed: 3 };
+  const { completed } = await runPlans(await planCall(graph, runs), {});
+  const finalists = algorithm.map((name) => ({
+    algorithm: name,
+    parameters: {},
+    won: name === 'overdue_betweenness' ? ['best'] : [],
+  }));
+  const unresolved = { best: 0, bestKnowingNothing: 0, bestOriginal: 0 };
+  const search = { finalists, unresolved, repetitions: 10, candidates: [], lowerBound: null };
+  const { headline, best } = createBestAnswer(search, completed, spellOption);
+  assert.is(best.algorithm, 'overdue_reach');
+  assert.match(headline[0], 'the pick is overdue_reach, which ties with overdue_betweenness');
 });
 
 test('new runs that refute the pick of the race overrule it', async () => {

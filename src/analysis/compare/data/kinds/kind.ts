@@ -1,5 +1,3 @@
-/** The interface that each kind of simulation implements, so that analysis steps need not branch on the kind. */
-import type { TwoMeans } from '../../../../base/statistics/index.ts';
 import type { Mode } from '../../../../simulator/model/settings.ts';
 import type { RunOutcome } from '../../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment, SupportCheck } from '../claim.ts';
@@ -39,8 +37,6 @@ export interface Kind<KindSample extends Sample = Sample> {
   speedOf(samples: readonly KindSample[]): string;
   /** Returns the names of the typical speed and traffic outcomes. Also works for plans, which have no runs yet. */
   typicalOutcomes(kinds: Kinds): [speed: string, traffic: string];
-  /** Returns the p-value for the hypothesis of equal means, or null if no test is possible. */
-  testDifference(means: TwoMeans): number | null;
   /** Returns the results to report for every candidate of a choice, even if no requirement mentions them. */
   describeCandidate(samples: readonly KindSample[]): CandidateFacts;
   readonly csv: {

@@ -1,4 +1,3 @@
-import { ratioProbability } from '../../../../base/statistics/index.ts';
 import { KEPT_ORDER } from '../../../../simulator/model/setting-texts.ts';
 import { hasOutages } from '../../../../simulator/plan/model/running-cluster.ts';
 import { OUTCOME, OUTCOMES } from '../../../../simulator/record/outcomes.ts';
@@ -25,7 +24,6 @@ export const ROUNDS: Kind = {
   findMain: () => undefined,
   speedOf: () => 'rounds',
   typicalOutcomes: () => ['rounds', 'messages'],
-  testDifference: ratioProbability,
   describeCandidate: () => ({}),
   csv: { trendShares: [] },
   supportChecks: [checkEach(findEarlyEnd), findUninformed],

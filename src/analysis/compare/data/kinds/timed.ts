@@ -2,7 +2,6 @@ import { SEGMENT_BYTES } from '../../../../simulator/model/time/congestion.ts';
 import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../../simulator/record/outcomes.ts';
 import type { Timed } from '../../../../simulator/record/timed-outcomes.ts';
 import { checkEach } from '../claim.ts';
-import { differenceProbability } from '../contrast.ts';
 import { findCutShort } from '../cut-short.ts';
 import { deliveredIn, detectedIn, estimate } from '../estimate.ts';
 import type { Sample } from '../samples.ts';
@@ -40,7 +39,6 @@ export const TIMED: Kind<Timed<Sample>> = {
   speedOf: (samples) => mainOutcomes(samples).ranked,
   typicalOutcomes,
   // With a constant latency, all runs often have the same value, so the test must handle zero variance.
-  testDifference: differenceProbability,
   describeCandidate(samples) {
     const { isWithoutItems, isBroadcast, views } = samples[0].timedKind;
     const toSurvivors = hasOutcome(samples[0], 'delivered_to_survivors')
