@@ -29,7 +29,7 @@ const [simulator] = globSync('{simulator,simulation}/index.ts', { cwd: join(chec
 const {
   createMeasurer,
   createExecutor,
-  createInterruptibleSetup,
+  createRunSetup,
 }: typeof import('../../src/simulator/index.ts') = await load(simulator);
 
 const command = runCommand(() => {})
@@ -39,14 +39,7 @@ const [{ plan }] = await planFromFlags(command.args, command.opts());
 const notice = () => {};
 const { signal } = new AbortController();
 const measurer = createMeasurer({ jobs: 1, exact: false, sample: null, signal, notice });
-const setup = await createInterruptibleSetup(
-  plan,
-  { history: 'none' },
-  0,
-  0,
-  { measurer, notice },
-  false,
-);
+const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, { measurer, notice }, false);
 const { graph, graphWords, seed } = setup.host;
 const words = [seed, Math.floor(seed / 2 ** 32), ...graphWords];
 const counts = [graph.nodeCount, graph.neighbors.length, words.length];

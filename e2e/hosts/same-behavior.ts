@@ -9,8 +9,8 @@ import { createProcessExecutor } from '../../src/hosts/executor/process-executor
 import { startProcesses } from '../../src/hosts/executor/processes.ts';
 import {
   createExecutor,
-  createInterruptibleSetup,
   createMeasurer,
+  createRunSetup,
   type RecordedRun,
   recordRounds,
 } from '../../src/simulator/index.ts';
@@ -82,7 +82,7 @@ try {
     const plan = await planOf(`combination-${index}`, fields, graphs);
     for (const [graph, { source }] of plan.graphs.entries()) {
       const options = { measurer, notice };
-      const setup = await createInterruptibleSetup(plan, { history: 'rounds' }, graph, 0, options);
+      const setup = await createRunSetup(plan, { history: 'rounds' }, graph, 0, options);
       const what = `${source.name}: ${JSON.stringify(fields)}`;
       const expected = await memory.execute(setup, 1);
       const begin = performance.now();

@@ -8,8 +8,8 @@ try {
   // It ignores its arguments, but whoever asks for TLS must not get a server without it.
   if (process.argv.some((argument) => argument.startsWith('--tls-')))
     throw inputError('deno task serve has no flags: for TLS, use deno run -A bin/gossip.js node');
-  const signaled = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
   const node = await serveNodes([readServeOptions(process.env)]);
+  const signaled = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
   await Promise.race([node.stopped, signaled]);
   await node.stop();
   process.exit(0);

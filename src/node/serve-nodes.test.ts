@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { findFreePorts } from '../server/free-ports.ts';
+import { findFreePorts } from '../server/free-port.fixture.ts';
 import { listenOn } from '../server/listening.ts';
 import { timedTest } from '../server/within.fixture.ts';
 import { createSocketBudget } from '../transport/tcp/budget.ts';
@@ -84,22 +84,11 @@ timedTest('a node that cannot start leaves no other behind', async () => {
   assert.equal(lines, ['b: listening', 'b: stopped']);
 });
 
-timedTest('a signal ends the start, during which its listeners stay in place', async () => {
+timedTest('a signal ends the start', async () => {
   const { options } = await describePair();
   const abort = new AbortController();
-  const listener = () => {};
-  const heard = [];
-  options[1].log = () => {
-    heard.push(process.listeners('SIGTERM').includes(listener));
-    abort.abort('SIGTERM');
-  };
-  process.on('SIGTERM', listener);
-  try {
-    const reason = await serveNodes(options, undefined, undefined, abort.signal).catch(String);
-    assert.equal([reason, heard], ['SIGTERM', [true, true]]);
-  } finally {
-    process.off('SIGTERM', listener);
-  }
+  options[1].log = () => abort.abort('SIGTERM');
+  assert.is(await serveNodes(options, undefined, undefined, abort.signal).catch(String), 'SIGTERM');
 });
 
 test.run();

@@ -1,5 +1,4 @@
 import { setImmediate } from 'node:timers/promises';
-import { withDefaultSignals } from '../base/runtime/index.ts';
 import type { Credentials } from '../server/tls/credentials.ts';
 import { createSocketBudget } from '../transport/tcp/budget.ts';
 import { KEPT_SOCKETS } from './defaults.ts';
@@ -29,22 +28,17 @@ export async function serveNodes(
   const nodes: ServedNode[] = [];
   const budget = all.length > 1 ? createSocketBudget(all.length * KEPT_SOCKETS) : undefined;
 
-  async function start(): Promise<void> {
+  async function stop(deadline?: number): Promise<void> {
+    await Promise.all(nodes.map((node) => node.stop(deadline)));
+  }
+
+  try {
     for (const options of all.toReversed()) {
       // Listening needs no turn of the event loop, in which a signal could arrive.
       await setImmediate();
       signal?.throwIfAborted();
       nodes.unshift(await serveNode(options, host, credentials, budget));
     }
-  }
-
-  async function stop(deadline?: number): Promise<void> {
-    await Promise.all(nodes.map((node) => node.stop(deadline)));
-  }
-
-  try {
-    // A custom strategy may never return.
-    await (all.some((options) => options.strategyDirectory) ? withDefaultSignals(start) : start());
   } catch (error) {
     await stop(0);
     throw error;

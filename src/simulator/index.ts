@@ -37,7 +37,6 @@ export {
   type RecordingSetup,
   recordRounds,
 } from './run/executors/recording-executor.ts';
-export { createInterruptibleSetup } from './run/interruptible-setup.ts';
 export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
 export {
   type CompletedSimulation,
@@ -46,4 +45,5 @@ export {
   runSimulations,
   simulateRows,
 } from './run/run.ts';
+export { createRunSetup } from './run/run-setup.ts';
 export { openDrawer } from './run/tasks.ts';

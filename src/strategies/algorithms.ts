@@ -1,6 +1,11 @@
 import { inputError, type Message, msg, setting } from '../base/errors/index.ts';
-import type { CodeHashes } from '../base/plugins/hashes.ts';
-import { createRegistry, type PluginKind, type Registry } from '../base/plugins/registry.ts';
+import { type CodeHashes, fingerprint } from '../base/plugins/hashes.ts';
+import {
+  type CodeOrigin,
+  createRegistry,
+  type PluginKind,
+  type Registry,
+} from '../base/plugins/registry.ts';
 import {
   ESTABLISHED_STRATEGIES,
   ORIGINAL_STRATEGIES,
@@ -61,6 +66,15 @@ export interface LoadedStrategy extends CodeHashes {
   readonly file: string;
   /** The strategy's parameters, plus `priorPartnerFactor` if the algorithm has memory. */
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
+}
+
+/** Returns what another thread or a host needs to load the same strategy. */
+export function toCodeOrigin({ base, file, sha256, imports }: LoadedStrategy): CodeOrigin {
+  return {
+    name: base,
+    file: sha256 === null ? null : file,
+    sha256: fingerprint({ sha256, imports }),
+  };
 }
 
 /**

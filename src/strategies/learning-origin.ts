@@ -1,7 +1,6 @@
-import { fingerprint } from '../base/plugins/hashes.ts';
 import type { CodeOrigin } from '../base/plugins/registry.ts';
 import type { Graph } from '../graph/index.ts';
-import type { LoadedStrategy } from './algorithms.ts';
+import { type LoadedStrategy, toCodeOrigin } from './algorithms.ts';
 import type { Parameters } from './strategy.ts';
 import { createView, type NodeData } from './view.ts';
 
@@ -28,10 +27,11 @@ export interface LearningOrigin {
  */
 export function createLearningOrigin(
   graph: Graph,
-  { base: name, strategy, file, sha256, imports }: LoadedStrategy,
+  algorithm: LoadedStrategy,
   parameters: Parameters,
   data: NodeData,
 ): LearningOrigin | null {
+  const { strategy } = algorithm;
   if (strategy.learning === undefined) return null;
   const { nodeCount, offsets, neighbors } = graph;
   const { view, moveTo } = createView(graph, strategy, data);
@@ -53,11 +53,7 @@ export function createLearningOrigin(
   const byName = (all: typeof measures) =>
     Object.fromEntries(all.map(({ name, slots }) => [name, slots]));
   return {
-    strategy: {
-      name,
-      file: sha256 === null ? null : file,
-      sha256: fingerprint({ sha256, imports }),
-    },
+    strategy: toCodeOrigin(algorithm),
     parameters,
     measures: byName(measures),
     attributes: byName(attributes),

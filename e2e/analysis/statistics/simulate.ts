@@ -7,8 +7,8 @@ import { parseRequirement } from '../../../src/analysis/compare/questions/choice
 import { seededDraw } from '../../../src/base/statistics/seeded-draw.fixture.ts';
 import { createHost } from '../../../src/simulator/engine/index.ts';
 import {
-  createInterruptibleSetup,
   createMeasurer,
+  createRunSetup,
   executeRun,
   simulateRows,
 } from '../../../src/simulator/index.ts';
@@ -83,7 +83,7 @@ export async function runRounds(
 ): Promise<Float64Array> {
   const plan = await planOf({ algorithm, ...fields });
   const options = { measurer, notice: quiet };
-  const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
+  const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, options);
   const host = createHost();
   await host.configure(setup.host);
   const rounds = new Float64Array(count);

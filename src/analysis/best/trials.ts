@@ -4,7 +4,7 @@ import type { CompletedRun } from '../../simulator/record/history.ts';
 import type { OnResult } from '../../simulator/run/executors/execute-run.ts';
 import type { RecordingSetup } from '../../simulator/run/executors/recording-executor.ts';
 import type { RunResult } from '../../simulator/run/executors/tally.ts';
-import { createRunSetup, type DoWork, type SetupOptions } from '../../simulator/run/run-setup.ts';
+import { createRunSetup, type SetupOptions } from '../../simulator/run/run-setup.ts';
 
 /** A simulation has at most 1,000,000 repetitions, so none shares a run with the trials. */
 const FIRST_REPETITION = 1_000_001;
@@ -21,8 +21,6 @@ export interface TrialExecution extends Pick<SetupOptions, 'measurer'> {
   }[];
   /** Whether the executors are other threads. */
   readonly hasThreads?: boolean;
-  /** Calls the code of strategies. Default: directly */
-  readonly doWork?: DoWork;
   readonly signal?: AbortSignal;
 }
 
@@ -51,7 +49,7 @@ export interface Trials {
 
 /** Creates trials of plans with the same graph and seed. `onTrial` is called after each run. */
 export function createTrials(
-  { executors, measurer, hasThreads = false, doWork = (work) => work(), signal }: TrialExecution,
+  { executors, measurer, hasThreads = false, signal }: TrialExecution,
   onTrial: (plan: SimulationPlan) => void = () => {},
   countPerCluster: (plan: SimulationPlan) => number = () => 1,
 ): Trials {
@@ -60,7 +58,7 @@ export function createTrials(
   const quiet = { measurer, notice() {}, latest: {} };
 
   async function createSetup(plan: SimulationPlan): Promise<RecordingSetup> {
-    const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, quiet, hasThreads, doWork);
+    const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, quiet, hasThreads);
     const runsPerCluster = countPerCluster(plan);
     return runsPerCluster === 1 ? setup : { ...setup, host: { ...setup.host, runsPerCluster } };
   }

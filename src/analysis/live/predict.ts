@@ -1,9 +1,9 @@
 import type { Message } from '../../base/errors/index.ts';
 import { type TracedHost, withMeasuredLatencies } from '../../simulator/engine/live/trace.ts';
 import {
-  createInterruptibleSetup,
   createMeasurer,
   createRunRecord,
+  createRunSetup,
   recordedExecution,
 } from '../../simulator/index.ts';
 import { findBetweennessSample, type Manifest } from '../../simulator/manifests/index.ts';
@@ -77,7 +77,7 @@ export async function withPredictions(
   });
 
   async function createPredictor(plan: SimulationPlan, graph: number, execution: number) {
-    const { host } = await createInterruptibleSetup(plan, manifest, graph, execution - 1, {
+    const { host } = await createRunSetup(plan, manifest, graph, execution - 1, {
       ...options,
       measurer,
     });

@@ -1,8 +1,8 @@
 import type { Message } from '../../base/errors/index.ts';
 import { rejectTooLarge } from '../../simulator/estimate/threads.ts';
 import {
-  createInterruptibleSetup,
   createMeasurer,
+  createRunSetup,
   type RecordedExecution,
   type RecordingSetup,
   recordedExecution,
@@ -79,7 +79,7 @@ export async function rebuildSimulation(
     async executionOf(graph, execution) {
       const of = `${graph} ${execution}`;
       if (last?.of !== of) {
-        const setup = createInterruptibleSetup(plan, manifest, graph, execution - 1, {
+        const setup = createRunSetup(plan, manifest, graph, execution - 1, {
           measurer,
           notice,
         });

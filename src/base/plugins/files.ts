@@ -4,7 +4,8 @@ import { extname, join, parse, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
 import { inputError } from '../errors/index.ts';
-import { withDefaultSignals } from '../runtime/default-signals.ts';
+import { mustNotBlock } from '../runtime/signals.ts';
+import { workInThread } from '../runtime/threads.ts';
 import { toRecord } from '../schema/record.ts';
 import { nearest } from '../text/index.ts';
 import { type ExpectedCode, findMismatch, fingerprint, hideAbsolutePaths } from './hashes.ts';
@@ -166,9 +167,11 @@ export async function loadPluginFile<Code>(
   async function run(): Promise<Readonly<Record<string, unknown>>> {
     if (isExecutable) return { default: await fromExecutable!(file) };
     if (isModule) return { default: await fromWasm(sources.entry.bytes) };
-    return importCode(sources, `${fingerprint(hashes)}${isIsolated ? `_${++isolatedLoads}` : ''}`);
+    const version = fingerprint(hashes)!;
+    if (mustNotBlock()) await tryImport(file, version);
+    return importCode(sources, `${version}${isIsolated ? `_${++isolatedLoads}` : ''}`);
   }
-  const module = await withDefaultSignals(run).catch((cause) => {
+  const module = await run().catch((cause) => {
     throw inputError(
       `${file} cannot be loaded: ${isModule || isExecutable ? cause.message : describeThrown(cause)}`,
       { cause },
@@ -188,6 +191,17 @@ export async function loadPluginFile<Code>(
   const similar = issue.path.length === 1 && !fields.includes(place) && nearest(place, fields);
   const hint = similar ? `; should ${similar} be called ${place}?` : '';
   throw inputError(`${file}: ${place} is invalid: ${getIssueMessage(issue)}${hint}`);
+}
+
+/** The versions of custom code whose import is known to end. */
+const endingImports = new Set<string>();
+
+/** Imports a file in a thread, where an endless loop keeps no signal waiting. The real import reports any error. */
+async function tryImport(file: string, version: string): Promise<void> {
+  if (endingImports.has(version)) return;
+  const { signal } = new AbortController();
+  await workInThread('src/base/plugins/trial.worker', file, signal).catch(() => {});
+  endingImports.add(version);
 }
 
 /**

@@ -1,4 +1,3 @@
-export { withDefaultSignals } from './default-signals.ts';
 export { createDiskCache } from './disk-cache.ts';
 export { locateProgramFile, resolveProgramFile, resolveProgramModule } from './program-files.ts';
 export { retry } from './retry.ts';

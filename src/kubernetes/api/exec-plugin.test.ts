@@ -116,7 +116,7 @@ test('a command shows the prompt while the plugin runs, and leaves no plugin beh
   await until(() => said.includes('Enter code 1234: ') && pids().length > 0).finally(() =>
     child.kill(),
   );
-  assert.equal(await once(child, 'exit'), [null, 'SIGTERM']);
+  assert.equal(await once(child, 'exit'), [143, null]);
   assert.not.ok(isRunning(pids()[0]));
 });
 

@@ -1,6 +1,7 @@
 // Runs exec credential plugins. The implementation in @kubernetes/client-node is not used, because it hides a plugin's
 // prompts, does not pass KUBERNETES_EXEC_INFO to the plugin, and cannot stop a running plugin.
 // The protocol: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
@@ -8,6 +9,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
+import {
+  catchSignals,
+  exitCodeOfSignal,
+  handleSignals,
+  hasSignalHandler,
+  type StopSignal,
+} from '../../base/runtime/signals.ts';
 import { redactUrl, visibleLine } from '../../base/text/index.ts';
 import { createOutputTail } from '../../runner/processes/output-tail.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
@@ -42,7 +50,6 @@ const MAX_OUTPUT_LENGTH = 2 ** 20;
 /** About how many characters are kept from the end of the plugin's standard error. */
 const MAX_STDERR_LENGTH = 1000;
 const GROUP = 'client.authentication.k8s.io';
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 const outputSchema = z.object({
   status: z.object({
@@ -158,15 +165,15 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
     child.stdout!.destroy();
     timer ??= setTimeout(kill, KILL_GRACE_MS);
   };
-  // If nothing else handles SIGINT and SIGTERM, intercept them to stop the child first. These signals would otherwise
-  // terminate this process immediately and leave the child running.
-  let fatal: NodeJS.Signals | undefined;
-  const listeners = SIGNALS.map((name) => () => {
-    if (process.listenerCount(name) > 1) return;
+  // A signal that nothing else handles ends this process, but the child should get to stop first.
+  const isHandled = hasSignalHandler();
+  let fatal: StopSignal | undefined;
+  const release = handleSignals((name) => {
+    if (isHandled) return;
     fatal = name;
     stop();
   });
-  for (const [index, name] of SIGNALS.entries()) process.prependListener(name, listeners[index]);
+  catchSignals();
   process.on('exit', kill);
   signal.addEventListener('abort', stop);
   if (signal.aborted) stop();
@@ -180,8 +187,8 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
     clearTimeout(timer);
     signal.removeEventListener('abort', stop);
     process.off('exit', kill);
-    for (const [index, name] of SIGNALS.entries()) process.off(name, listeners[index]);
-    if (fatal !== undefined) process.kill(process.pid, fatal);
+    release();
+    if (fatal !== undefined) process.exit(exitCodeOfSignal(fatal));
   }
   signal.throwIfAborted();
 }

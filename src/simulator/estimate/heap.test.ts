@@ -7,8 +7,8 @@ import { simulationSpec } from '../model/settings.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { startTimedRun } from '../run/executors/execute-run.ts';
-import { createInterruptibleSetup } from '../run/interruptible-setup.ts';
 import { createMeasurer } from '../run/measures.ts';
+import { createRunSetup } from '../run/run-setup.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
 import { defaultCost } from './protocol-cost.ts';
 import { estimateRunHeap } from './views.ts';
@@ -56,7 +56,7 @@ const MEASURED = [
 async function measurePeak(plan, nodes) {
   const notice = () => {};
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
-  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, {
+  const { host } = await createRunSetup(plan, { history: 'none' }, 0, 0, {
     measurer,
     notice,
   });

@@ -1,5 +1,4 @@
 import { isModuleFile } from '../../base/plugins/index.ts';
-import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 
 /**
@@ -10,12 +9,4 @@ export function mayBlock({ algorithm, protocol }: SimulationPlan): boolean {
   const isScript =
     protocol.sha256 !== null && !protocol.isExecutable && !isModuleFile(protocol.file);
   return isScript || (algorithm.sha256 !== null && algorithm.strategy.learning !== undefined);
-}
-
-/** Executes a run that is not stored in this thread, so that a signal ends the process even if the run blocks. */
-export function runKillably<Result>(
-  plan: SimulationPlan,
-  run: () => Promise<Result>,
-): Promise<Result> {
-  return mayBlock(plan) ? withDefaultSignals(run) : run();
 }

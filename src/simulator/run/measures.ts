@@ -1,17 +1,22 @@
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { Key } from '../../base/random/index.ts';
-import { withDefaultSignals } from '../../base/runtime/index.ts';
-import type { Graph, GraphSource } from '../../graph/index.ts';
+import { nextTurn } from '../../base/runtime/next-turn.ts';
+import { mustNotBlock } from '../../base/runtime/signals.ts';
+import { createTaskThread } from '../../base/runtime/task-thread.ts';
+import { type Graph, type GraphSource, shareGraph } from '../../graph/index.ts';
 import {
   cachedMeasures,
   estimateBetweennessSeconds,
   type Scores,
 } from '../../graph/measures/index.ts';
-import { planTimetable } from '../../graph/measures/timetable.ts';
-import type { Measure } from '../../strategies/index.ts';
-import type { NodeMeasures } from '../../strategies/view.ts';
+import { type LoadedStrategy, toCodeOrigin } from '../../strategies/algorithms.ts';
+import { BUILTIN_STRATEGIES } from '../../strategies/builtin-strategies.gen.ts';
+import type { Measure, Parameters } from '../../strategies/strategy.ts';
+import type { NodeData, NodeMeasures } from '../../strategies/view.ts';
+import { type Weights, weigh } from '../../strategies/weights.ts';
 import { requireScores } from '../networks/unique-scores.ts';
 import type { PlannedGraph } from '../plan/index.ts';
+import { computeMeasure, type MeasurerTask, type NodeMeasureTask } from './measurer-tasks.ts';
 import { estimateNotice, measureNodes } from './node-measures.ts';
 
 /** Options for computing graph measures and reporting notices. */
@@ -34,7 +39,7 @@ export interface MeasurableGraph extends Pick<PlannedGraph, 'words' | 'decimals'
   readonly source: Pick<GraphSource, 'name' | 'graph'>;
 }
 
-/** Computes the measures that strategies need, each once per graph and seed. */
+/** Computes the measures that strategies need, each once per graph and seed, and the weights that follow from them. */
 export interface Measurer {
   /**
    * Returns the requested measures for all nodes of a graph.
@@ -46,49 +51,91 @@ export interface Measurer {
     measures: readonly Measure[],
     seed: number,
   ): Promise<NodeMeasures>;
+  /** Calls a strategy for all nodes. Throws the errors of `weigh`. */
+  weigh(
+    graph: Graph,
+    algorithm: LoadedStrategy,
+    parameters: Parameters,
+    data: NodeData,
+  ): Promise<Weights>;
 }
 
 /** Exact betweenness requires --exact if it would take longer than this many seconds. */
 const MAX_SECONDS_WITHOUT_EXACT = 600;
 /** The user gets a notice about any computation that is expected to take at least this many seconds. */
 const NOTABLE_SECONDS = 5;
+/** With fewer edges, built-in code ends before a user would notice that a signal waits. */
+const MIN_EDGES_FOR_THREAD = 50_000;
+
+const inThread = createTaskThread<MeasurerTask>('src/simulator/run/measurer.worker');
 
 /** Creates a measurer that caches its results while the graphs are in use. */
 export function createMeasurer(options: MeasurerOptions): Measurer {
-  const known = new WeakMap<Graph, Map<string, Promise<Uint32Array | Float64Array>>>();
+  const { anew, signal } = options;
+  const known = new WeakMap<Graph, Map<string, Promise<unknown>>>();
 
-  function once<T extends Uint32Array | Float64Array>(
-    graph: Graph,
-    name: string,
-    compute: () => Promise<T>,
-  ): Promise<T> {
+  function once<T>(graph: Graph, name: string, compute: () => Promise<T>): Promise<T> {
     const graphCache = known.get(graph) ?? new Map();
     known.set(graph, graphCache);
     if (!graphCache.has(name)) graphCache.set(name, compute());
     return graphCache.get(name);
   }
 
+  function compute<T>(graph: Graph, task: NodeMeasureTask): Promise<T> {
+    return once(graph, JSON.stringify(task), async () =>
+      mustNotBlock() && isLarge(graph)
+        ? inThread<T>({ ...task, anew, graph: toSendable(graph) }, signal)
+        : (computeMeasure({ ...task, anew, graph }) as T),
+    );
+  }
+
   return {
     async measure(planned, measures, seed) {
       const { source } = planned;
       const { graph } = source;
-      const cached = cachedMeasures(graph, options);
-      const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
-        once(graph, what, () => withDefaultSignals(compute));
+      const findScores = async (name: 'eigenvector' | 'hubScore') =>
+        requireScores(source, name, await compute<Scores>(graph, { kind: 'eigenvector' }));
       return measureNodes(planned, measures, seed, {
-        communities: (key) => busy(`communities ${seed}`, () => cached.communities(key)),
+        communities: (key) => compute(graph, { kind: 'communities', key }),
         betweenness: (key) =>
           once(graph, `betweenness ${options.sample === null ? '' : seed}`, () =>
-            measureBetweenness(source, cached, key, options),
+            measureBetweenness(source, cachedMeasures(graph, options), key, options),
           ),
-        eigenvector: () =>
-          busy('eigenvector', () => requireScores(source, 'eigenvector', cached.eigenvector())),
-        hubScore: () =>
-          busy('hubScore', () => requireScores(source, 'hubScore', cached.eigenvector())),
-        plannedRounds: (key) => busy(`plannedRounds ${seed}`, () => planTimetable(graph, key)),
+        eigenvector: () => findScores('eigenvector'),
+        hubScore: () => findScores('hubScore'),
+        plannedRounds: (key) => compute(graph, { kind: 'plannedRounds', key }),
       });
     },
+    weigh: (graph, algorithm, parameters, data) =>
+      weighResponsively(graph, algorithm, parameters, data, signal),
   };
+}
+
+/** Calls a strategy for all nodes, in another thread if it could keep a signal waiting. */
+export async function weighResponsively(
+  graph: Graph,
+  algorithm: LoadedStrategy,
+  parameters: Parameters,
+  data: NodeData,
+  signal?: AbortSignal,
+): Promise<Weights> {
+  const { base, sha256, strategy } = algorithm;
+  const mayTakeLong = sha256 !== null || (isLarge(graph) && strategy === BUILTIN_STRATEGIES[base]);
+  if (mustNotBlock() && mayTakeLong) {
+    const task = { graph: toSendable(graph), strategy: toCodeOrigin(algorithm), parameters, data };
+    return inThread({ kind: 'weights', ...task }, signal);
+  }
+  // Lets a signal, or a message that cancels the work, arrive between many short calls.
+  await nextTurn();
+  return weigh(graph, strategy, parameters, data);
+}
+
+function isLarge({ edgeCount }: Graph): boolean {
+  return edgeCount >= MIN_EDGES_FOR_THREAD;
+}
+
+function toSendable(graph: Graph): Graph {
+  return { ...shareGraph(graph), labels: null };
 }
 
 /** Computes eigenvector centralities for the planner, in the disk cache where the runs will find them. */

@@ -17,8 +17,8 @@ import { viewBytes } from '../estimate/views.ts';
 import type { HostConfiguration } from '../model/index.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import { executeRun, startTimedRun } from './executors/execute-run.ts';
-import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
+import { createRunSetup } from './run-setup.ts';
 
 /** Maximum total number of exchanges in all pilot runs, which then take about a second or less. */
 const MAX_EXCHANGES = 20_000_000;
@@ -276,7 +276,7 @@ function pilotSetup(
   const predicted = { ...plan, spec: { ...plan.spec, live: false } };
   const pilotPlan = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
   const quiet = { measurer, notice: () => {} };
-  return createInterruptibleSetup(pilotPlan, { history: 'none' }, graph, execution, quiet);
+  return createRunSetup(pilotPlan, { history: 'none' }, graph, execution, quiet);
 }
 
 function weighUniformly(

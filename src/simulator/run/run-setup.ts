@@ -2,7 +2,7 @@ import { withErrorPlace } from '../../base/errors/index.ts';
 import { shareGraph } from '../../graph/index.ts';
 import { BUILTIN_STRATEGIES } from '../../strategies/builtin-strategies.gen.ts';
 import { createLearningOrigin } from '../../strategies/learning-origin.ts';
-import { EQUAL, type Weights, weigh } from '../../strategies/weights.ts';
+import { EQUAL, type Weights } from '../../strategies/weights.ts';
 import { hasUnderflow, type Manifest } from '../manifests/manifest.ts';
 import { createCodeFromPlan, loadSetup } from '../model/setup.ts';
 import { maxPicturedRounds } from '../pictures/limits.ts';
@@ -11,23 +11,19 @@ import { plannedSetup } from '../plan/plan.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { RunOptions } from './run-options.ts';
 
-/** Runs work that may block the thread for a long time, such as a strategy's code. */
-export type DoWork = <T>(work: () => T) => T | Promise<T>;
-
 /** What a setup needs besides its plan. */
 export interface SetupOptions extends Pick<RunOptions, 'measurer' | 'notice'> {
   /**
    * Keeps the latest weights of a built-in strategy, for its versions with memory. Plans that are given the same object
    * must have the same graph and seed.
    */
-  readonly latest?: { key?: string; weights?: Weights };
+  readonly latest?: { key?: string; weights?: Promise<Weights> };
 }
 
 /**
  * Returns the setup for the runs of one execution on one graph (by their indices in the plan).
  *
  * @param share whether other threads will read the graph
- * @param doWork calls the code of the strategy, and derives its measures
  */
 export async function createRunSetup(
   plan: SimulationPlan,
@@ -35,8 +31,7 @@ export async function createRunSetup(
   graphIndex: number,
   executionIndex: number,
   options: SetupOptions,
-  share: boolean,
-  doWork: DoWork,
+  share = false,
 ): Promise<RecordingSetup> {
   const planned = plan.graphs[graphIndex];
   const { source, attributes, edgeAttributes } = planned;
@@ -44,14 +39,12 @@ export async function createRunSetup(
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
   const data = { ...measures, attributes, edgeAttributes };
-  const learning = algorithm.strategy.learning
-    ? await doWork(() => createLearningOrigin(source.graph, algorithm, parameters, data))
-    : null;
+  const learning = createLearningOrigin(source.graph, algorithm, parameters, data);
 
-  function weighOnce(): Weights {
+  function weighOnce(): Promise<Weights> {
     const { base, strategy } = algorithm;
     const { latest } = options;
-    const compute = () => weigh(source.graph, strategy, parameters, data);
+    const compute = () => options.measurer.weigh(source.graph, algorithm, parameters, data);
     // A custom strategy may read `priorPartnerFactor`.
     if (latest === undefined || strategy !== BUILTIN_STRATEGIES[base]) return compute();
     const key = JSON.stringify([base, { ...parameters, priorPartnerFactor: undefined }]);
@@ -61,7 +54,7 @@ export async function createRunSetup(
   }
 
   const { slots, fallbacks } =
-    learning !== null ? EQUAL : await withErrorPlace(algorithm.file, () => doWork(weighOnce));
+    learning !== null ? EQUAL : await withErrorPlace(algorithm.file, weighOnce);
   if (fallbacks > 0) {
     options.notice(
       `${plan.name} on ${source.name}: all neighbor weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, so these nodes pick their partners uniformly`,

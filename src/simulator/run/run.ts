@@ -44,10 +44,10 @@ import { createBackground } from './background.ts';
 import { createExecutor } from './executors/executor.ts';
 import { type RecordingExecutor, recordRounds } from './executors/recording-executor.ts';
 import { createThreadExecutor } from './executors/thread-executor.ts';
-import { createInterruptibleSetup } from './interruptible-setup.ts';
 import { storeTrace } from './live.ts';
 import { mayBlock } from './may-block.ts';
 import type { RunOptions } from './run-options.ts';
+import { createRunSetup } from './run-setup.ts';
 import { createUnstoredManifest, simulatePlan } from './simulate-plan.ts';
 import { rejectStaleRuns } from './stored-runs.ts';
 import { generateTasks, type Task } from './tasks.ts';
@@ -251,7 +251,7 @@ async function repeatLastRun(
   const manifest = await claim(options.storage, plan.folder, wanted);
   const graph = plan.graphs.length - 1;
   const execution = plan.executions.length - 1;
-  const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options);
+  const setup = await createRunSetup(plan, manifest, graph, execution, options);
   return { manifest, result: await executor.execute(setup, plan.spec.repetitions) };
 }
 
@@ -402,7 +402,7 @@ export async function simulateRows(
       const rows = await simulatePlan(plan, manifest, repetitions, {
         executors,
         createSetup: (graph, execution) =>
-          createInterruptibleSetup(plan, manifest, graph, execution, options, useThreads),
+          createRunSetup(plan, manifest, graph, execution, options, useThreads),
       });
       completed.push({ plan, manifest, rows });
     }

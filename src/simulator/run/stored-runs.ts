@@ -25,8 +25,8 @@ import {
 import { manifestKey, recordLine, rowOfRecord, runObject } from '../results/index.ts';
 import { describeRun } from '../results/run-record.ts';
 import type { RecordingExecutor } from './executors/recording-executor.ts';
-import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { RunOptions } from './run-options.ts';
+import { createRunSetup } from './run-setup.ts';
 import { lookUpRuns } from './tasks.ts';
 
 /** On a graph of up to this many nodes, other code often gives the same run in rounds by chance, so several are repeated. */
@@ -62,7 +62,7 @@ export async function rejectStaleRuns(
     const isSmall = !plan.timedKind && manifest.graphs[graph].nodes <= MAX_SMALL_GRAPH_NODES;
     const runs = await findStoredRuns(recorder, repetitions, isSmall ? RUNS_ON_SMALL_GRAPH : 1);
     if (runs.length === 0) return;
-    const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options);
+    const setup = await createRunSetup(plan, manifest, graph, execution, options);
 
     async function isReproduced(run: number): Promise<boolean> {
       const bytes = await storage.get(findRunKey({ ...recorded.place, run }, size));

@@ -25,8 +25,8 @@ import { writeAverage, writeSharedObjects } from '../record/rows.ts';
 import { recordCode, recordGraph } from '../record/sources.ts';
 import type { RunRow } from '../results/index.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
-import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { RunOptions } from './run-options.ts';
+import { createRunSetup } from './run-setup.ts';
 
 /** Number of stored runs that are looked up concurrently. */
 const CONCURRENT_LOOKUPS = 16;
@@ -187,14 +187,7 @@ async function* tasksOfPart(
           continue;
         }
         setup ??= await setups.get(`${graphIndex} ${executionIndex}`, () =>
-          createInterruptibleSetup(
-            plan,
-            manifest,
-            graphIndex,
-            executionIndex,
-            options,
-            threads > 1,
-          ),
+          createRunSetup(plan, manifest, graphIndex, executionIndex, options, threads > 1),
         );
         missing.push(repetition);
         const batchSize =

@@ -18,7 +18,7 @@ import {
 } from '../../../runner/news/measure.ts';
 import { countRuns, predictStart } from '../../../runner/news/predict.ts';
 import { drawScenarios, hasNews, type Scenario } from '../../../runner/news/scenario.ts';
-import { createInterruptibleSetup, createMeasurer } from '../../../simulator/index.ts';
+import { createMeasurer, createRunSetup } from '../../../simulator/index.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import type { MeasuredPlanGraph } from '../../../simulator/run/executors/executor.ts';
 import { packLocalNodes } from '../run/on-node-services.ts';
@@ -65,7 +65,7 @@ export async function timeNews(
       const [graph] = plan.graphs;
       const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, seed);
       const options = { measurer, notice };
-      const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
+      const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, options);
       const predict = (scenario: Scenario, pieces: readonly TimedPiece[], runs: number) =>
         withErrorPlace(plan.algorithm.name, () =>
           predictStart(setup.host, scenario, pieces, runs, signal),

@@ -11,6 +11,7 @@ import { formatComparisonCsv } from '../../../analysis/compare/output/csv.ts';
 import { formatResultJson } from '../../../analysis/compare/output/json.ts';
 import { type LiveSummary, liveAnswer, liveCells } from '../../../analysis/live/index.ts';
 import type { Spelling } from '../../../base/errors/index.ts';
+import { prepareLastOutput } from '../../../base/runtime/signals.ts';
 import { liveJson, noticeLate } from '../run/live-answer.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader } from '../terminal/print.ts';
@@ -78,6 +79,7 @@ export function printComparison(
   further?: readonly Answer[],
 ): void {
   const text = formatComparison(comparison, format, spell, live, explain, further);
+  prepareLastOutput();
   if (format === 'table') console.log(text.slice(0, -1));
   else process.stdout.write(forReader(text));
   if (live && format !== 'table') noticeLate(live);

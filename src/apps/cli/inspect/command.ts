@@ -30,6 +30,7 @@ import {
   tlsOptions,
 } from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
+import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { liveLine, liveText, shouldPrint } from '../terminal/live-status.ts';
 import {
   isWorthLine,
@@ -48,7 +49,6 @@ interface InspectFlags extends TlsFlags {
   readonly format: 'table' | 'json';
 }
 
-const INTERRUPTED = 130;
 /** Options that keep fields in the JSON output even if they are 0 or empty. Protobuf omits such fields by default. */
 const JSON_OPTIONS = { alwaysEmitImplicit: true } as const;
 
@@ -141,15 +141,9 @@ async function inspectNode(
 
 /** Runs work that ends when its signal aborts, which Ctrl-C causes. Returns the exit code. */
 async function untilInterrupted(work: (signal: AbortSignal) => Promise<void>): Promise<number> {
-  const interrupt = new AbortController();
-  const listener = () => interrupt.abort();
-  process.once('SIGINT', listener);
-  try {
-    await work(interrupt.signal);
-  } finally {
-    process.off('SIGINT', listener);
-  }
-  return interrupt.signal.aborted ? INTERRUPTED : 0;
+  const { signal, stop } = onSignals();
+  await work(signal).finally(stop);
+  return signal.aborted ? exitCodeOf(signal) : 0;
 }
 
 async function show(

@@ -2,6 +2,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { inputError, render } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../base/log.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
+import { catchSignals } from '../../../base/runtime/signals.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { SAVE_DEADLINE } from '../../../member/saved/saver.ts';
 import type { ServedNodes, ServeOptions } from '../../../node/index.ts';
@@ -148,12 +149,13 @@ async function serve(
   start: (flags: NodeFlags, signal: AbortSignal) => Promise<Server>,
   flags: NodeFlags,
 ): Promise<number> {
-  const { signal, extend, stop } = onSignals();
+  const { signal, extend, stop } = onSignals({ catchesLater: true });
   const interrupted = Promise.withResolvers<number>();
   signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
   let code: number;
   try {
     const node = await start(flags, signal);
+    catchSignals();
     const members = node.nodes?.filter(({ controller }) => controller.inspectClock) ?? [];
     const hasClock = members.length > 0;
     if (hasClock && !flags.largeHeap) adaptHeap(members);
@@ -198,8 +200,13 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
     return { ...options, ...overrides, nameOption };
   }
 
-  const start = (nodes: readonly NodeJS.ProcessEnv[]): Promise<ServedNodes> =>
-    serveNodes(nodes.map(toOptions), flags.host, credentials, signal);
+  function start(nodes: readonly NodeJS.ProcessEnv[]): Promise<ServedNodes> {
+    const all = nodes.map(toOptions);
+    // A custom strategy may never return.
+    if (!all.some(({ strategyDirectory }) => strategyDirectory)) catchSignals();
+    return serveNodes(all, flags.host, credentials, signal);
+  }
+
   if (flags.variables === undefined) return start([process.env]);
   if (flags.withParent && flags.variables === '-')
     return (await import('./follow-parent.ts')).followParent(start);
@@ -208,6 +215,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 }
 
 async function host(flags: NodeFlags): Promise<Server> {
+  catchSignals();
   const { port, peerPort, host, allowOrigin = [] } = { ...HOST_DEFAULTS, ...flags };
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const credentials = await keepRenewed(await loadCredentials(flags), flags);

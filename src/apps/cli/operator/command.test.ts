@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { hasSignalHandler } from '../../../base/runtime/signals.ts';
 import { gossip } from '../command.fixture.ts';
 
 for (const [what, args, words] of [
@@ -25,15 +26,14 @@ for (const [what, args, words] of [
   });
 }
 
-test('names what is missing without a cluster, and stops listening for signals', async () => {
+test('names what is missing without a cluster, and stops handling signals', async () => {
   const { KUBECONFIG } = process.env;
-  const listeners = process.listenerCount('SIGTERM');
   process.env.KUBECONFIG = '/nowhere/config';
   try {
     const { code, stderr } = await gossip('operator');
     assert.is(code, 2);
     assert.match(stderr, /KUBECONFIG/);
-    assert.is(process.listenerCount('SIGTERM'), listeners);
+    assert.not.ok(hasSignalHandler());
   } finally {
     if (KUBECONFIG === undefined) delete process.env.KUBECONFIG;
     else process.env.KUBECONFIG = KUBECONFIG;

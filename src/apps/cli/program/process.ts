@@ -1,5 +1,6 @@
 import { withPlace } from '../../../base/errors/index.ts';
 import { explainUncaught } from '../../../base/plugins/uncaught.ts';
+import { catchSignals } from '../../../base/runtime/signals.ts';
 import { expandWildcards } from '../flags/wildcards.ts';
 import { notice } from '../terminal/print.ts';
 
@@ -33,15 +34,8 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
     process.exit(explained === null ? 1 : 2);
   });
 
-  // In a container, the process with PID 1 ignores signals for which it has no handler, so install handlers that exit.
-  if (process.pid === 1) {
-    for (const [signal, code] of Object.entries({ SIGINT: 130, SIGTERM: 143 })) {
-      process.on(signal, () => {
-        // Exit only if this is the sole handler. A command that has installed its own handler shuts down gracefully.
-        if (process.listenerCount(signal) === 1) process.exit(code);
-      });
-    }
-  }
+  // In a container, the process with PID 1 ignores the signals that it does not catch.
+  if (process.pid === 1) catchSignals();
 
   // A host or node service calls process.exit itself when its runner stops it.
   let mayExit = args[0] === 'node' || args[0] === 'host';

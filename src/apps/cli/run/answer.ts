@@ -7,6 +7,7 @@ import { resolveBaseline } from '../../../analysis/compare/questions/groups.ts';
 import { sortByRounds, summaryRows } from '../../../analysis/compare/questions/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/questions/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
+import { prepareLastOutput } from '../../../base/runtime/signals.ts';
 import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
 import {
   type CompletedSimulation,
@@ -128,6 +129,7 @@ export async function printAnswer(
       if (errors !== '') notice(`${graph}: estimated: ${errors}`);
     }
   }
+  prepareLastOutput();
   if (format === 'csv') {
     process.stdout.write(
       forReader(formatExportCsv(simulations, { columns: measures, cellsOn: valuesOn })),

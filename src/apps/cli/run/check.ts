@@ -24,9 +24,8 @@ import {
   type Verdict,
 } from '../../../simulator/evidence/verdict.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
-import { createInterruptibleSetup } from '../../../simulator/run/interruptible-setup.ts';
-import { runKillably } from '../../../simulator/run/may-block.ts';
 import type { RunOptions } from '../../../simulator/run/run-options.ts';
+import { createRunSetup } from '../../../simulator/run/run-setup.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { formatViolations, writeDiagram } from '../fuzz/report.ts';
 import { describeExecution, describeRun, type SelectedRun } from './select-run.ts';
@@ -118,19 +117,13 @@ async function checkExecution(
   options: Options,
 ): Promise<{ selected: SelectedRun; run: CheckedRun; checks: RunCheck[] }> {
   const [{ plan, graph, execution }] = runs;
-  const { host } = await createInterruptibleSetup(
-    plan,
-    { history: 'none' },
-    graph,
-    execution,
-    options,
-  );
+  const { host } = await createRunSetup(plan, { history: 'none' }, graph, execution, options);
   const scenario = toScenario(plan, host.graph.nodeCount);
   const nameOf = (node: number) => labelOf(plan.graphs[graph].source.graph, node);
   for (const checks: RunCheck[] = []; ; ) {
     const selected = runs[checks.length];
     const run = { host, repetition: selected.run, property, scenario, nameOf };
-    const check = await runKillably(plan, () => checkRun(run, options));
+    const check = await checkRun(run, options);
     checks.push(check);
     if (check.violations.length > 0 || checks.length === runs.length)
       return { selected, run, checks };

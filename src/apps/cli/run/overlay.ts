@@ -11,9 +11,8 @@ import { degreeOf, type Graph, graphFromEdges, labelOf, numberOf } from '../../.
 import type { TimedRun } from '../../../simulator/engine/events/measurements.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import { executeTimedRun } from '../../../simulator/run/executors/execute-run.ts';
-import { createInterruptibleSetup } from '../../../simulator/run/interruptible-setup.ts';
-import { runKillably } from '../../../simulator/run/may-block.ts';
 import type { RunOptions } from '../../../simulator/run/run-options.ts';
+import { createRunSetup } from '../../../simulator/run/run-setup.ts';
 import { toOutput } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { describeRun, firstRun } from './select-run.ts';
@@ -56,11 +55,9 @@ export async function writeOverlay(
   }
   const { graph } = plan.graphs[0].source;
   const format = inferOverlayFormat(file, graph);
-  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
+  const { host } = await createRunSetup(plan, { history: 'none' }, 0, 0, options);
   let viewOf: TimedRun['viewOf'] = () => null;
-  await runKillably(plan, () =>
-    executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) }),
-  );
+  await executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) });
   const { overlay, oneSided } = buildOverlay(graph, viewOf);
   const run = describeRun(firstRun(plan));
   const content = `# The overlay at the end of ${run}\n${serializeOverlay(overlay, format)}`;

@@ -11,9 +11,8 @@ import type { LogEntry } from '../../../simulator/engine/events/measurements.ts'
 import type { TraceEvent } from '../../../simulator/engine/events/tracing/trace.ts';
 import { executeTimedRun } from '../../../simulator/run/executors/execute-run.ts';
 import { HANDLER_LIMIT_MS } from '../../../simulator/run/executors/watchdog.ts';
-import { createInterruptibleSetup } from '../../../simulator/run/interruptible-setup.ts';
-import { runKillably } from '../../../simulator/run/may-block.ts';
 import type { RunOptions } from '../../../simulator/run/run-options.ts';
+import { createRunSetup } from '../../../simulator/run/run-setup.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toOutput } from '../output/kinds.ts';
 import { explainWriteError, writeOutputs } from '../output/write-outputs.ts';
@@ -37,7 +36,7 @@ export async function observeRun(
 ): Promise<GossipError | null> {
   const { plan, graph, execution, run } = selected;
   const history = 'none';
-  const { host } = await createInterruptibleSetup(plan, { history }, graph, execution, options);
+  const { host } = await createRunSetup(plan, { history }, graph, execution, options);
   const failed = new AbortController();
   let trace: LineWriter | undefined;
   let log: LineWriter | undefined;
@@ -51,14 +50,12 @@ export async function observeRun(
   }
 
   async function simulate(): Promise<void> {
-    await runKillably(plan, () =>
-      executeTimedRun(host, run, {
-        signal: AbortSignal.any([options.signal, failed.signal]),
-        handlerLimit: files.check && HANDLER_LIMIT_MS,
-        onEvent: trace && addEvent,
-        onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
-      }),
-    ).catch((error) => {
+    await executeTimedRun(host, run, {
+      signal: AbortSignal.any([options.signal, failed.signal]),
+      handlerLimit: files.check && HANDLER_LIMIT_MS,
+      onEvent: trace && addEvent,
+      onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
+    }).catch((error) => {
       if (!(error instanceof GossipError)) throw error;
       failure = error;
     });

@@ -64,7 +64,7 @@ type Cleanups = ((failure?: string) => unknown)[];
 export async function runAssignmentInPod(file: string, flags: AssignmentFlags): Promise<number> {
   const progress = createProgressTracker();
   const report = createPodReport(progress);
-  const interruption = onSignals(() => void report.interrupted(signal));
+  const interruption = onSignals({ onDeadline: () => void report.interrupted(signal) });
   const { signal } = interruption;
   const open: Cleanups = [() => interruption.stop()];
   let assignment: Assignment | undefined;

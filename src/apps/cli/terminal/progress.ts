@@ -36,10 +36,7 @@ export interface WatchedRuns extends ProgressUpdates {
   readonly notice: (text: Message) => void;
   /** Sets how to count the stored runs after an early end. They include those that the command has not come to yet. */
   countWith(countStored: () => Promise<number>): void;
-  /**
-   * Hides the progress bar and removes the signal handlers. Call this method after all results are stored. Ctrl-C then
-   * terminates the process immediately, even if the process is blocked on writing its output.
-   */
+  /** Hides the progress bar. Call it after all results are stored. Ctrl-C then exits without a message. */
   end(): void;
 }
 
@@ -50,12 +47,14 @@ export interface WatchedRuns extends ProgressUpdates {
  * @param results where the results are stored
  * @param resumeHint returns a sentence that tells the user how to continue after an interruption, or after a failure
  * that is not the simulation's own
+ * @param catchesLater as for `onSignals`
  */
 export async function watchRuns(
   total: number,
   results: string,
   execute: (runs: WatchedRuns) => Promise<void>,
   resumeHint: (finished: number) => string = () => '',
+  catchesLater = false,
 ): Promise<number> {
   const progress = await createProgress(total);
   let finished = 0;
@@ -65,7 +64,7 @@ export async function watchRuns(
     progress.stop();
     console.error(`gossip: interrupted; ${stored()}${resumeHint(finished)}`);
   };
-  const { signal, stop } = onSignals(reportInterrupted);
+  const { signal, stop } = onSignals({ onDeadline: reportInterrupted, catchesLater });
   try {
     await execute({
       signal,

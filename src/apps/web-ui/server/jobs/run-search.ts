@@ -1,5 +1,4 @@
 /** The work of a search's thread: the trials, the new runs and the answer of `gossip best`. */
-import { setImmediate } from 'node:timers/promises';
 import { planEntrants, planFinalists } from '../../../../analysis/best/plan-search.ts';
 import { searchBest, warnOfEntrants } from '../../../../analysis/best/search.ts';
 import { writeSearch } from '../../../../analysis/results/searches.ts';
@@ -52,8 +51,6 @@ export async function runSearch(
     signal,
     executors: [recordRounds(createExecutor())],
     measurer,
-    // Lets the message that cancels the search arrive.
-    doWork: (work) => setImmediate().then(work),
     onPercent(reached) {
       percent = reached;
       post({ kind: 'searched', percent, hasFinalists: false });

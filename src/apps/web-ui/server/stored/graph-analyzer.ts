@@ -5,6 +5,7 @@ import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulator/index.ts';
 import type { GraphLayout } from '../../../../simulator/pictures/layout.ts';
+import { weighResponsively } from '../../../../simulator/run/measures.ts';
 import { measureNodes } from '../../../../simulator/run/node-measures.ts';
 import type { GraphWork, GraphWorkResult } from './graph-work.ts';
 import { tooLarge } from './rpc-errors.ts';
@@ -81,6 +82,7 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
       return done.measures!;
     },
     measurer: (sample) => ({
+      weigh: weighResponsively,
       measure(planned, measures, seed) {
         const { source, words } = planned;
         const graph = { graph: source.graph, name: source.name, words };

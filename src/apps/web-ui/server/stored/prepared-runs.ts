@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { createInterruptibleSetup, type RunSetup } from '../../../../simulator/index.ts';
+import { createRunSetup, type RunSetup } from '../../../../simulator/index.ts';
 import {
   findBetweennessSample,
   findMissingCode,
@@ -49,7 +49,7 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
     const measurer = analyzer.measurer(findBetweennessSample(manifest));
     const options = { measurer, notice: () => {} };
     // The cache does not count the memory of the setup's origin.
-    const { host, run } = await createInterruptibleSetup(plan, manifest, 0, execution - 1, options);
+    const { host, run } = await createRunSetup(plan, manifest, 0, execution - 1, options);
     return { host, run };
   }
 
