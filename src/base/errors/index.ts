@@ -22,6 +22,7 @@ export {
   type Message,
   messageKey,
   msg,
+  offer,
   partsOf,
   render,
   type Spelling,

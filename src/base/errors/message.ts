@@ -16,13 +16,21 @@ import { type Settings, toRecord } from '../schema/record.ts';
  *
  * @param entry for a path into a list, the entry's value. An interface without indices, such as flags, shows it instead
  */
-export type Spelling = (setting: string | Settings, entry?: unknown) => string;
+export type Spelling = ((setting: string | Settings, entry?: unknown) => string) & {
+  /** Whether the interface cannot take a setting. See `offer`. */
+  refuses?: (setting: string | Settings) => boolean;
+};
 
 /** Text with settings. It is plain data, so it can be posted to another thread. */
 interface Parts {
   readonly parts: readonly (
     | string
-    | { readonly setting: string | Settings; readonly entry?: unknown }
+    | {
+        readonly setting: string | Settings;
+        readonly entry?: unknown;
+        /** The text of an `offer`. */
+        readonly around?: readonly [before: string, after: string];
+      }
   )[];
 }
 
@@ -48,6 +56,16 @@ export function isMessage(value: unknown): value is Message {
 /** Refers to a setting by its path, or to settings with their values. */
 export function setting(named: string | Settings): Message {
   return fromParts([{ setting: named }]);
+}
+
+/**
+ * The tag of advice that a message can do without, such as one fix of two. It is left out where its setting is refused.
+ *
+ * @example
+ * msg`write a number of rounds${offer`, or add ${{ latency: '50ms' }}`}`
+ */
+export function offer([before, after]: TemplateStringsArray, named: string | Settings): Message {
+  return fromParts([{ setting: named, around: [before, after] }]);
 }
 
 /** Gives the first setting of a message the value of the list entry that the message is about. See `Spelling`. */
@@ -78,7 +96,12 @@ export function joinMessages(messages: readonly Message[], separator: string): M
 /** Converts a message to text. */
 export function render(message: Message, spell: Spelling): string {
   return partsOf(message)
-    .map((part) => (typeof part === 'string' ? part : spell(part.setting, part.entry)))
+    .map((part) => {
+      if (typeof part === 'string') return part;
+      const text = spell(part.setting, part.entry);
+      if (part.around === undefined) return text;
+      return spell.refuses?.(part.setting) ? '' : part.around.join(text);
+    })
     .join('');
 }
 

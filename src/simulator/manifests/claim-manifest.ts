@@ -1,4 +1,4 @@
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg, offer, setting } from '../../base/errors/index.ts';
 import { fingerprint } from '../../base/plugins/hashes.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import type { Storage } from '../../storage/index.ts';
@@ -25,7 +25,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   rejectNewerRules(found, place);
   if (!isSameSimulation(found, wanted)) {
     throw inputError(
-      msg`${storage.describe()}/${folder} holds results of another simulation; choose another ${setting('results')} folder or another ${setting('name')}`,
+      msg`${storage.describe()}/${folder} holds results of another simulation; choose another ${setting('results')} folder${offer` or another ${'name'}`}`,
     );
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;

@@ -37,6 +37,13 @@ const UNSUPPORTED_SETTINGS = settingsWhere(({ role }) => role !== 'parameter').f
 );
 
 const IN_MEMORY = msg`simulate it with ${setting({ deployment: 'memory' })}`;
+/** The commands for one set of nodes cannot simulate in memory themselves. */
+export const WITH_RUN = 'simulate it with gossip run --deployment memory';
+
+/** Says that node services lack something. */
+export function describeUnsupported(lacking: Message, inMemory: Message): Message {
+  return msg`node services do not support ${lacking}: leave that out, or ${inMemory}`;
+}
 
 /**
  * Rejects a plan that node services would not run exactly as a simulation in memory does.
@@ -78,8 +85,7 @@ export function requireOneGraph(plans: readonly SimulationPlan[], maxNodes?: num
       `a set of node services runs one simulation on one graph, but there are ${given}: give one graph, and list several values only for the parameters of the algorithm. To run all in turn, use gossip run --deployment node-services`,
     );
   }
-  // The commands for one set of nodes cannot simulate in memory themselves.
-  validateForNodeServices(plan, 'simulate it with gossip run --deployment memory', maxNodes);
+  validateForNodeServices(plan, WITH_RUN, maxNodes);
   return plan.graphs[0];
 }
 
@@ -142,7 +148,7 @@ function* findProblems(plan: SimulationPlan, inMemory: Message): Generator<Messa
     // Several settings imply a latency, and each kind of fault has its own flag.
     const given = typeof value === 'object' ? setting(name) : setting({ [name]: value });
     const lacking = name === 'latency' ? 'timed simulations' : name === 'faults' ? 'faults' : given;
-    yield msg`node services do not support ${lacking}: leave that out, or ${inMemory}`;
+    yield describeUnsupported(lacking, inMemory);
   }
   const { learning, attributes = [], edgeAttributes = [] } = algorithm.strategy;
   if (learning?.numbers.told)

@@ -7,7 +7,6 @@ import { SEARCHES_FOLDER } from '../../../analysis/results/searches.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';
 import { shellWord } from '../../../base/text/index.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { SETTINGS } from '../../../simulator/model/settings.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import { openStorage } from '../../../storage/index.ts';
@@ -19,6 +18,7 @@ import {
   SIMULATION_SECTIONS,
 } from '../program/help/common-flags.ts';
 import { DocumentedCommand } from '../program/help/documented-command.ts';
+import { spellForCommand } from '../program/running-command.ts';
 import { runStoppable } from '../results/location.ts';
 import { checkSaveLatency } from '../run/live.ts';
 import { writeLatency } from '../run/live-answer.ts';
@@ -123,7 +123,7 @@ export function compareCommand(done: (code: number) => void): Command {
         if (wrong !== undefined) {
           const { long } = command.options.find((option) => option.attributeName() === wrong)!;
           throw inputError(
-            `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag. To compare only some of the results, name their folders or use --simulation`,
+            `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag, or add it to the command that made them. To compare only some of the results, name their folders or use --simulation`,
           );
         }
         const deadline = parseStoredDeadline(flags);
@@ -135,8 +135,8 @@ export function compareCommand(done: (code: number) => void): Command {
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
         const storages = results.map(({ storage }) => storage);
         const comparison = isAllLate ? null : await answerQuestion(samples, flags, storages);
-        printComparison(comparison, flags, spellFlag, live);
-        await writeOutputFiles(comparison, flags, storages, spellFlag, [], live, signal);
+        printComparison(comparison, flags, spellForCommand, live);
+        await writeOutputFiles(comparison, flags, storages, spellForCommand, [], live, signal);
         await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? toExitCode(comparison, flags) : 1;
       }),
@@ -183,12 +183,12 @@ function runAndCompare(
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(buildCompletedSamples);
       const comparison = await answerQuestion(samples, { ...flags, baseline }, [storage]);
-      printComparison(comparison, flags, spellFlag);
+      printComparison(comparison, flags, spellForCommand);
       await writeOutputFiles(
         comparison,
         flags,
         [storage],
-        spellFlag,
+        spellForCommand,
         seedArguments(simulations, flags),
       );
       return toExitCode(comparison, flags);

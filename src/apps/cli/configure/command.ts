@@ -1,14 +1,16 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { isName } from '../../../base/schema/index.ts';
 import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
 import { PERIOD_RANGE } from '../../../node/clock/period.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { namesWhere, type SettingName } from '../../../simulator/model/settings.ts';
 import {
+  describeUnsupported,
   requireOneGraph,
   SUPPORTED_SETTINGS,
   validateRequestedNodes,
+  WITH_RUN,
 } from '../../../simulator/plan/node-services.ts';
 import { isFolder } from '../../../storage/open.ts';
 import { parseS3Address } from '../../../storage/s3-address.ts';
@@ -218,7 +220,13 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   validateFlags(flags);
   // As a setting, the period would ask for a timed simulation. Nodes with a period start only once.
   const settings = { ...flags, period: undefined, ...(period && { redraw: 'graph' }) };
-  const all = await planFromFlags(paths, { ...settings, format: 'table', jobs: 1 });
+  const all = await planFromFlags(paths, { ...settings, format: 'table', jobs: 1 }).catch(
+    (error) => {
+      // Advice on how to write a fault would only lead to its refusal.
+      const isFault = error instanceof GossipError && error.field?.startsWith('spec.faults');
+      throw isFault ? inputError(describeUnsupported('faults', WITH_RUN)) : error;
+    },
+  );
   const [planned] = all;
   const { plan } = planned;
   // Pods that join have no graph, and a limit of their own.

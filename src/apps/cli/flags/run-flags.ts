@@ -4,6 +4,7 @@ import type { HistoryKind } from '../../../simulator/manifests/index.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { TOPICS } from '../program/help/topics.ts';
+import { DEFINING_FLAGS } from '../program/running-command.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
@@ -127,6 +128,6 @@ export function preparingOptions(command: Command, sampleDefault?: string): Comm
  * line, such as "--max-rounds".
  */
 export function simulationFlags(flags: RunFlags): string[] {
-  const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
+  const names = [...SETTING_FLAGS, ...DEFINING_FLAGS] as (keyof RunFlags)[];
   return names.filter((name) => flags[name] !== undefined).map(toFlag);
 }

@@ -19,7 +19,6 @@ import {
 } from '../../../simulator/estimate/index.ts';
 import { createMeasurer } from '../../../simulator/index.ts';
 import type { HistoryKind } from '../../../simulator/manifests/index.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type {
   PlannedSimulation,
   SimulationPlan,
@@ -28,6 +27,7 @@ import type {
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulator/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { spellForCommand } from '../program/running-command.ts';
 import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run/command.ts';
 import { findNodeDeployment, packLocalNodes } from '../run/on-node-services.ts';
 
@@ -94,7 +94,7 @@ export async function* estimateEach(
     readonly history?: HistoryKind | null;
   },
   limits: Limits,
-  spell = spellFlag,
+  spell = spellForCommand,
 ): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs<string> }> {
   const toText = (message: Message) => render(message, spell);
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });

@@ -7,6 +7,7 @@ import { makeOutputVisible } from '../terminal/visible-output.ts';
 import { DocumentedCommand } from './help/documented-command.ts';
 import { TOPICS_SECTION } from './help/topics.ts';
 import { describeUsageError, UsageError } from './help/usage-error.ts';
+import { setRunningCommand } from './running-command.ts';
 
 /** Exit codes: 0 success, 1 a run or a write failed, 2 invalid input, 3 undecided, 130 interrupted. */
 const FAILED = 1;
@@ -40,7 +41,10 @@ export async function runProgram(
     code = result;
   };
   const program = await createProgram(commands, args[0], groups, done);
-  program.hook('preAction', (_, command) => prepare(command));
+  program.hook('preAction', (_, command) => {
+    setRunningCommand(command);
+    prepare(command);
+  });
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;
@@ -60,6 +64,8 @@ export async function runProgram(
     }
     console.error(error);
     return FAILED;
+  } finally {
+    setRunningCommand(null);
   }
 }
 

@@ -14,11 +14,11 @@ import {
   type FinishedSimulation,
   formatExportCsv,
 } from '../../../simulator/index.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import type { Storage } from '../../../storage/index.ts';
 import { isAllKeyword } from '../../../strategies/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { spellForCommand } from '../program/running-command.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
 import type { CheckResult } from './check.ts';
@@ -155,7 +155,7 @@ export async function printAnswer(
       ...live?.json,
       check: settings.check,
     };
-    console.log(formatResultJson(result, spellFlag));
+    console.log(formatResultJson(result, spellForCommand));
     return;
   }
   // Live runs get their own tables, which show everything except speed-ups. Include live runs in the table of timed
@@ -165,14 +165,14 @@ export async function printAnswer(
   );
   const answers = [
     ...(rows.length > 0
-      ? [roundsAnswer(settings.hasAll ? sortByRounds(rows) : rows, spellFlag)]
+      ? [roundsAnswer(settings.hasAll ? sortByRounds(rows) : rows, spellForCommand)]
       : []),
     ...(shown.length > 0
       ? [
           timedAnswer(
             timedRows(shown, isBaselineNamed ? baseline : undefined),
             isBaselineNamed,
-            spellFlag,
+            spellForCommand,
           ),
         ]
       : []),

@@ -46,7 +46,7 @@ export async function loadRepetition(
   const [other] = simulationFlags(flags);
   if (other !== undefined) {
     throw inputError(
-      `${other} cannot be combined with --from: the manifest defines the whole simulation`,
+      `${other} cannot be combined with --from: the manifest defines the whole simulation; remove the flag, or add it to the original command`,
     );
   }
   const place = dirname(isFolder(file) ? resolve(file) : file);

@@ -11,11 +11,11 @@ import {
   withPredictions,
 } from '../../../analysis/live/index.ts';
 import type { CompletedSimulation } from '../../../simulator/index.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { Storage } from '../../../storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toOutput } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
+import { spellForCommand } from '../program/running-command.ts';
 import { notice } from '../terminal/print.ts';
 
 /**
@@ -41,7 +41,7 @@ export async function predictLive(
   if (format !== 'table') noticeLate(summary);
   return {
     json: liveJson(summary),
-    answers: samples.length > 0 ? [liveAnswer(summary, spellFlag)] : [],
+    answers: samples.length > 0 ? [liveAnswer(summary, spellForCommand)] : [],
   };
 }
 

@@ -22,7 +22,6 @@ import { listPodAccessCommands } from '../../../kubernetes/submit/kubectl.ts';
 import { liveTimeText } from '../../../simulator/estimate/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulator/index.ts';
 import type { Manifest } from '../../../simulator/manifests/index.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import {
   type PlannedSimulation,
   withMeasurement,
@@ -40,6 +39,7 @@ import {
   resolveDeployment,
 } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { spellForCommand } from '../program/running-command.ts';
 import { listServeArguments } from '../serve/arguments.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
@@ -58,7 +58,7 @@ export async function runOnKubernetes(
   requested: readonly PlannedSimulation[],
   flags: RunFlags & KubernetesFlags,
   print: Printer = printAnswer,
-  spell = spellFlag,
+  spell = spellForCommand,
 ): Promise<number> {
   const deployment = deploymentFlags(flags);
   for (const simulation of requested) resolveDeployment(simulation, flags);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type Message, render } from '../../../base/errors/index.ts';
 import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
-import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { spellForCommand } from '../program/running-command.ts';
 
 /** Writes to standard output, respecting backpressure from its reader. */
 export interface Printer {
@@ -82,9 +82,9 @@ export function indented(message: string): string {
   return message.replace(/\n */g, `\n${INDENT}`);
 }
 
-/** Prints a message to standard error, with settings spelled as flags. */
+/** Prints a message to standard error, with settings spelled as flags of the running command. */
 export function notice(message: Message): void {
-  console.error(`gossip: ${indented(render(message, spellFlag))}`);
+  console.error(`gossip: ${indented(render(message, spellForCommand))}`);
 }
 
 /**
@@ -92,7 +92,7 @@ export function notice(message: Message): void {
  * prefix.
  */
 export function printRead(lines: readonly Message[]): void {
-  for (const line of lines) console.error(render(line, spellFlag));
+  for (const line of lines) console.error(render(line, spellForCommand));
 }
 
 /** The callbacks for reading the table files that flags refer to, such as a latency table. */

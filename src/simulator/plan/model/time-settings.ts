@@ -3,7 +3,7 @@
  * simulations.
  */
 
-import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import { type Message, msg, offer, setting } from '../../../base/errors/index.ts';
 import {
   amountText,
   durationText,
@@ -61,7 +61,7 @@ interface Planned {
 
 /** The default latency for a broadcast protocol, except in live runs. */
 export const DEFAULT_LATENCY = '50ms';
-const MAKE_TIMED = msg`make the simulation timed by adding ${setting({ latency: DEFAULT_LATENCY })}`;
+const MAKE_TIMED_OR = offer`make the simulation timed by adding ${{ latency: DEFAULT_LATENCY }}, or `;
 const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
 /** Maximum item size in a live run, in bytes. It leaves room in a message for the protocol's overhead. */
 const MAX_LIVE_ITEM_BYTES = MAX_LIVE_MESSAGE_BYTES - 1024;
@@ -149,7 +149,7 @@ function describeInapplicableSetting(
   protocol: string,
 ): Message {
   if (mode === 'rounds' && appliesIn(declared, 'exchanges')) {
-    return msg`${setting(field)} has no meaning in a round-based simulation: ${MAKE_TIMED}, or remove it`;
+    return msg`${setting(field)} has no meaning in a round-based simulation: ${MAKE_TIMED_OR}remove it`;
   }
   if (appliesIn(declared, 'broadcasts')) {
     return msg`${setting(field)} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (${setting({ protocol: TYPICAL_PROTOCOLS.broadcast })}), or remove it`;
@@ -175,14 +175,14 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
         : msg`remove ${setting(`faults.${path[0]}`)}`;
     throw specError(
       field,
-      msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED}, or ${fix}`,
+      msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED_OR}${fix}`,
     );
   }
   for (const { listed, field, value } of faultTimes({ faults })) {
     if ((typeof value === 'number') === (mode === 'rounds')) continue;
     const problem =
       mode === 'rounds'
-        ? msg`${setting(field)}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or ${MAKE_TIMED}`
+        ? msg`${setting(field)}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds${offer`, or make the simulation timed by adding ${{ latency: DEFAULT_LATENCY }}`}`
         : msg`${setting(field)}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`;
     checkFault(listed, () => {
       throw specError(field, problem);

@@ -1,5 +1,5 @@
 /** Words findings. Each gets a clause, which becomes a sentence at the end, so that no text is edited afterward. */
-import { type Message, msg, setting } from '../../../../base/errors/index.ts';
+import { type Message, msg, offer } from '../../../../base/errors/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
 import { OUTCOME } from '../../../../simulator/record/outcomes.ts';
 import type { Conclusion } from '../../../answer/answer.ts';
@@ -114,7 +114,7 @@ export function withScope(
   const draws = listText([...new Set(drawn.map((sample) => findDraw(sample)!))]);
   const draw = `one random ${draws}${units.length > 0 ? ` per ${listText(units)}` : ''}`;
   const partly = drawn.length < samples.length ? 'partly ' : '';
-  const advice = drawn.every(canRedraw) ? msg` (${setting({ redraw: 'run' })} tries many)` : '';
+  const advice = drawn.every(canRedraw) ? offer` (${{ redraw: 'run' }} tries many)` : '';
   return clauses.flatMap((clause) => [
     msg`${clause}; this rests ${partly}on ${draw}${advice}.`,
     msg`${clause}, ${partly}from ${draw}.`,
