@@ -86,6 +86,26 @@ for (const [command, column, readings] of [
   });
 }
 
+for (const [shape, rows] of Object.entries({
+  ring: 'sw1,eth1,sw2,eth2\nsw2,eth3,sw3,eth4\nsw3,eth5,sw4,eth6\nsw4,eth7,sw1,eth8\n',
+  star: 'core,eth1,sw1,eth0\ncore,eth2,sw2,eth0\ncore,eth3,sw3,eth0\n',
+})) {
+  test(`the advice for the cable table of a ${shape} reads its devices`, async () => {
+    const files = { 'cables.csv': `device_a,port_a,device_b,port_b\n${rows}` };
+    const { stderr } = await call('run cables.csv', files);
+    const [, flags] = /use (--columns 1,3( --header)?)/.exec(stderr) ?? assert.unreachable(stderr);
+    assert.is((await call(`run cables.csv ${flags}`, files)).rows[0]?.nodes, 4);
+  });
+}
+
+test('a containerlab file is told how to write its links', async () => {
+  const nodes = '  nodes: {r1: {kind: linux}, r2: {kind: linux}}\n';
+  const run = (topology) => call('run lab.yml', { 'lab.yml': `name: lab\ntopology:\n${topology}` });
+  const { stderr } = await run(`${nodes}  links:\n  - endpoints: ["r1:eth1", "r2:eth1"]\n`);
+  assert.match(stderr, /keep only one .* edges whose "source" and "target" name nodes/);
+  assert.is((await run('  links:\n  - {source: r1, target: r2}\n')).rows[0].nodes, 2);
+});
+
 test('JSON with unknown fields gets the flag that names them', async () => {
   assert.match((await call('run other-fields.json')).stderr, '--columns');
   assert.is((await call('run other-fields.json --columns nearIP,farIP')).rows[0].edges, 2);

@@ -4,7 +4,7 @@ import type { Collector } from '../collector.ts';
 import { isFraction, isInteger, isNumber, quotedList } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';
-import { ATTRIBUTE, findNamedEndpoints, isHeader } from './names.ts';
+import { ATTRIBUTE, findNamedEndpoints, findNamedPairs, isHeader } from './names.ts';
 
 /** A table and the meaning of its columns. */
 export interface Layout extends Table {
@@ -97,8 +97,11 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
   );
   const called = `the columns are called ${quotedList(names)}`;
   if (ends.length !== 2) {
-    const likely =
-      overlapping.length > 0 ? overlapping : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
+    const [pair = possible.length > 2 ? possible.slice(0, 2) : [0, 1]] = findNamedPairs([
+      { cells: names },
+      ...edges,
+    ]);
+    const likely = overlapping.length > 0 ? overlapping : pair;
     throw error(
       msg`${called}, and these names do not show which columns hold the endpoints of the edges. ${ifNodes(likely)}, or specify other columns`,
     );

@@ -27,22 +27,13 @@ const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
  * Finds the two columns whose names in the first row identify them as edge endpoints. Returns their indices in file
  * order, or null if there is no such pair.
  */
-export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] | null {
+export function findNamedEndpoints(all: Rows): number[] | null {
+  const [{ cells: names }] = all;
   for (const patterns of KNOWN_ENDS) {
     const ends = patterns.map((pattern) => names.findIndex((name) => pattern.test(name)));
     if (!ends.includes(-1)) return ends.sort((a, b) => a - b);
   }
-  const toNamePattern = (name: string) =>
-    name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
-  const pairs = names.flatMap((name, a) => {
-    if (rows.length === 0 || name.length > 100 || !FIRST_OF_TWO.test(name)) return [];
-    const b = names.indexOf(name.replace(FIRST_OF_TWO, (mark) => SECOND[mark]));
-    // The first row may be data instead of a header, because nodes can have names such as "node1", "node2", "node3".
-    const isNoEnd = (cell = '') =>
-      toNamePattern(cell.slice(0, 101)) === toNamePattern(name) || isFraction(cell);
-    if (b < 0 || rows.some(({ cells }) => isNoEnd(cells[a]) || isNoEnd(cells[b]))) return [];
-    return [a < b ? [a, b] : [b, a]];
-  });
+  const pairs = findNamedPairs(all);
   const ids = pairs.filter(([a]) => /node|id/i.test(names[a]));
   const [found, ...more] = ids.length > 0 ? ids : pairs;
   // If several column pairs qualify, accept only a pair in the first two columns. For example, exports of the STRING
@@ -52,16 +43,31 @@ export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] 
     : found;
 }
 
+/** Finds the pairs of columns whose names in the first row differ only in a mark, as "port_a" and "port_b" do. */
+export function findNamedPairs([{ cells: names }, ...rows]: Rows): number[][] {
+  const toNamePattern = (name: string) =>
+    name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
+  return names.flatMap((name, a) => {
+    if (rows.length === 0 || name.length > 100 || !FIRST_OF_TWO.test(name)) return [];
+    const b = names.indexOf(name.replace(FIRST_OF_TWO, (mark) => SECOND[mark]));
+    // The first row may be data instead of a header, because nodes can have names such as "node1", "node2", "node3".
+    const isNoEnd = (cell = '') =>
+      toNamePattern(cell.slice(0, 101)) === toNamePattern(name) || isFraction(cell);
+    if (b < 0 || rows.some(({ cells }) => isNoEnd(cells[a]) || isNoEnd(cells[b]))) return [];
+    return [a < b ? [a, b] : [b, a]];
+  });
+}
+
 /**
  * Checks whether the first row is a header. The row is a header in any of these cases:
- * - It names the two endpoint columns (see `findNamedEndpoints`).
+ * - It names the two endpoint columns (see `findNamedEndpoints`), or several pairs that could be them.
  * - It begins with an empty cell above a column of integers, and its other cells are words or 0, 1, 2 …
  * - It has two words, and both columns contain only numbers.
  * - It has only words, and more than two. One of them is above a column of numbers, or is a known attribute name that
  *   does not occur again in its column.
  */
 export function isHeader(all: Rows): boolean {
-  if (findNamedEndpoints(all) !== null) return true;
+  if (findNamedEndpoints(all) !== null || findNamedPairs(all).length > 0) return true;
   const [{ cells: first }, ...rows] = all;
   const isAbove = (column: number, test: (cell: string) => boolean) =>
     rows.length > 0 && rows.every(({ cells }) => test(cells[column] ?? ''));

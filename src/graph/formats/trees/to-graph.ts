@@ -27,13 +27,16 @@ const EDGE_TABLE: TreeShape = {
   isHeader: (rows) => findNamedEndpoints(rows) !== null,
 };
 
+const FORM =
+  'write it as edges whose "source" and "target" name nodes (not their ports), or as nodes with their "peers"';
+
 /**
  * Passes the graph in a file to a collector. Returns null if the file has no graph.
  *
  * @throws GossipError `input` if it is unclear which fields hold the nodes
  */
 export function collectTree(tree: TreeFile, into: Collector): FileMetadata | null {
-  const unwrapped = unwrapTable(tree, EDGE_TABLE.wrapper);
+  const unwrapped = unwrapTable(tree, EDGE_TABLE.wrapper, FORM);
   const table = into.reading.isEarlier ? unwrapped.table : regularize(unwrapped, into);
   const lists = findPeerLists(table, into.reading.columns?.[0].toString());
   const hasPeers = lists.length > 0 && !hasColumnNames(table.children[0], EDGE_TABLE);

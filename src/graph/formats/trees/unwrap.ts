@@ -33,9 +33,14 @@ const GRAPH_ATTRIBUTES = /^(graph|attributes)$/;
  * Returns the table of a file.
  *
  * @param wrapper matches the keys under which such a table is expected
+ * @param form says how to write the table, since none of several may have a form that can be read
  * @throws GossipError `input` if several fields could be the table
  */
-export function unwrapTable({ file, root, comments = '' }: TreeFile, wrapper: RegExp): Unwrapped {
+export function unwrapTable(
+  { file, root, comments = '' }: TreeFile,
+  wrapper: RegExp,
+  form = '',
+): Unwrapped {
   let table = root;
   let metadata: Tree[] = [];
   const titles = [comments];
@@ -43,7 +48,7 @@ export function unwrapTable({ file, root, comments = '' }: TreeFile, wrapper: Re
   while (found.length > 0) {
     if (found.length > 1) {
       throw inputError(
-        `the table could be under any of the keys ${quotedList(found.map(({ key }) => key))}: keep only one of them in the file`,
+        `the table could be under any of the keys ${quotedList(found.map(({ key }) => key))}: keep only one of them in the file${form && `, and ${form}`}`,
         { place: { file, line: found[0].line } },
       );
     }
