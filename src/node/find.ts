@@ -51,7 +51,7 @@ export async function findNodeServices(
   // Hosts are called over HTTP/2, which many servers at a URL lack. That error would hide the cause.
   const isHostErrorUseful = !isUrl || ANSWERS_OF_HOSTS.includes(statusOf(hostError));
   if (mayBeHosts && !mayBeNode && isHostErrorUseful) throw hostError;
-  const mismatch = explainTlsError(error, address, identity.credentials);
+  const mismatch = await explainTlsError(error, address, identity.credentials);
   if (mismatch === null && statusOf(error) === Code.DeadlineExceeded) {
     throw new GossipError(
       'failed',

@@ -48,7 +48,7 @@ export async function connectToListed(
     try {
       return { ...(await connectToNode(address, settings)), number };
     } catch (cause) {
-      const mismatch = explainTlsError(cause, address, credentials);
+      const mismatch = await explainTlsError(cause, address, credentials);
       throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
     }
   });

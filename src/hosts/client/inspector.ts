@@ -59,11 +59,11 @@ export function createInspector(
   /** Once the host has answered, TLS settings cannot be the cause of a failure. */
   let hasAnswered = false;
 
-  function fail(reason: unknown): never {
+  async function fail(reason: unknown): Promise<never> {
     const error = ConnectError.from(reason);
     const rejection = toInputError(address, variable, error);
     if (rejection !== null) throw rejection;
-    const mismatch = hasAnswered ? null : explainTlsError(error, address, credentials);
+    const mismatch = hasAnswered ? null : await explainTlsError(error, address, credentials);
     const message = mismatch ?? `the host at ${address} does not answer: ${error.rawMessage}`;
     throw new GossipError('failed', message, { cause: error });
   }
@@ -89,7 +89,7 @@ export function createInspector(
           yield update;
         }
       } catch (error) {
-        if (!signal.aborted) fail(error);
+        if (!signal.aborted) await fail(error);
       }
     },
     close: () => sessionManager.abort(),

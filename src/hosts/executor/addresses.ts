@@ -84,7 +84,7 @@ export async function stopHosts(
  * do not match, the handler throws an error that says so. Otherwise, it rethrows the original error.
  */
 function explainFailure({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
-  return (cause: unknown): never => {
+  return async (cause: unknown): Promise<never> => {
     signal?.throwIfAborted();
     const status = toRecord(cause).cause;
     if (toRecord(status).code === UNIMPLEMENTED) {
@@ -95,7 +95,7 @@ function explainFailure({ address }: HostClient, { credentials }: Identity, sign
         { cause: status },
       );
     }
-    const mismatch = explainTlsError(cause, address, credentials);
+    const mismatch = await explainTlsError(cause, address, credentials);
     throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
   };
 }

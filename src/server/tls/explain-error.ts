@@ -1,12 +1,17 @@
+import { connect } from 'node:tls';
 import { type Message, msg, setting } from '../../base/errors/index.ts';
-import { parseEndpoint, usesTls } from '../endpoint.ts';
+import { type Endpoint, parseEndpoint, usesTls } from '../endpoint.ts';
 import { type ClientCredentials, ROLE_NAMES } from './credentials.ts';
 import { HOW_TO_RENEW } from './expiry.ts';
 
 const [CERT, KEY, CA] = ['tlsCert', 'tlsKey', 'tlsCa'].map(setting);
 const FLAGS = msg`${CERT}, ${KEY} and ${CA}`;
 const FOLDER = "from the folder that contains the host's certificates";
+const PEER_PORT =
+  'if this is a peer port, which is only for exchanges between nodes, give the gRPC port instead';
+const HANDSHAKE_MS = 2000;
 
+const NO_TLS = /wrong version number|disconnected before secure|ECONNRESET/;
 const UNTRUSTED =
   /self-signed certificate|unable to (verify|get)[\w ]* certificate|certificate signature failure/;
 /** How grpc-js, HTTP/2 and HTTP/1.1 report a server that accepts a connection, and then does not speak their protocol. */
@@ -19,24 +24,25 @@ const HUNG_UP = /Failed to connect|error code CANCEL|socket hang up|ECONNRESET|E
  * @param credentials the credentials that the failed call used
  * @returns a message with the cause and its fix, or null for any other error
  */
-export function explainTlsError(
+export async function explainTlsError(
   error: unknown,
   address: string,
   credentials?: ClientCredentials,
-): Message | null {
-  const problem = findProblem(String(error), address, credentials);
+): Promise<Message | null> {
+  const problem = await findProblem(String(error), address, credentials);
   return problem === null ? null : msg`the server at ${address} ${problem}`;
 }
 
-function findProblem(
+async function findProblem(
   text: string,
   address: string,
   credentials?: ClientCredentials,
-): Message | null {
+): Promise<Message | null> {
   const endpoint = parseEndpoint(address);
   const isUrl = endpoint.url !== undefined;
   if (!usesTls(endpoint, credentials)) {
     if (!HUNG_UP.test(text)) return null;
+    if (await refusesTls(endpoint)) return `closed the connection without an answer; ${PEER_PORT}`;
     const fix = isUrl
       ? 'write https:// instead of http://'
       : msg`add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem ${FOLDER}; a node of gossip configure needs only ${CA}`;
@@ -63,5 +69,15 @@ function findProblem(
   }
   // A host on Node 22 closes the connection of a caller whose certificate has a wrong signature.
   if (credentials?.cert === undefined || !HUNG_UP.test(text)) return null;
-  return msg`closed the connection without an answer; if it is running, check that the certificate in ${CERT} is signed by the certificate authority that the host trusts (its ${CA}): use runner.pem and runner-key.pem ${FOLDER}`;
+  return msg`closed the connection without an answer; if it is running, check that the certificate in ${CERT} is signed by the certificate authority that the host trusts (its ${CA}): use runner.pem and runner-key.pem ${FOLDER}; ${PEER_PORT}`;
+}
+
+/** Whether a server turns down a TLS handshake. Nothing else is sent, so its certificate does not matter. */
+function refusesTls({ host, port }: Endpoint): Promise<boolean> {
+  const socket = connect({ host, port, rejectUnauthorized: false });
+  return new Promise<boolean>((resolve) => {
+    socket.setTimeout(HANDSHAKE_MS, () => resolve(false));
+    socket.on('secureConnect', () => resolve(false));
+    socket.on('error', (error) => resolve(NO_TLS.test(String(error))));
+  }).finally(() => socket.destroy());
 }

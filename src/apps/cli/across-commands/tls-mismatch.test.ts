@@ -3,6 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { VERSION } from '../../../base/runtime/version.ts';
 import { withHosts } from '../../../hosts/server/host.fixture.ts';
+import { withNode } from '../../../node/served-node.fixture.ts';
 import type { Credentials } from '../../../server/tls/credentials.ts';
 import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { timedTest } from '../../../server/within.fixture.ts';
@@ -84,5 +85,20 @@ for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
     ),
   );
 }
+
+async function inspectPeerPort(address) {
+  const { code, stderr } = await gossip('inspect', address);
+  assert.is(code, 1);
+  assert.match(stderr, /peer port.*give the gRPC port/, stderr);
+  assert.not.match(stderr, '--tls');
+}
+
+timedTest("a host's peer port is not taken for TLS", () =>
+  withHosts(1, ([host]) => inspectPeerPort(host.peerAddress)),
+);
+
+timedTest("a node service's peer port is not taken for TLS", () =>
+  withNode({}, { transport: undefined }, (node) => inspectPeerPort(`127.0.0.1:${node.peerPort}`)),
+);
 
 test.run();
