@@ -64,7 +64,7 @@ export function drawCurves(
     y: { axis, label, height: panels.length > columns ? 72 : 150 },
     key: [
       ...(kinds.length > 1 ? kinds : []).map((kind) => ({
-        name: kind === null ? 'required knowledge unknown' : `nodes know ${kind}`,
+        name: kind === null ? 'required knowledge unknown' : `a node knows ${kind}`,
         style: solid(kind),
       })),
       ...(baseline ? [{ name: rowName(baseline.row), style: dashed }] : []),
