@@ -85,20 +85,21 @@ export async function describeStrategy(
 }
 
 /**
- * Returns how much a node must know to run an algorithm. Returns null if its code is not available, such as a custom
- * strategy that is not loaded in this process.
+ * Returns how much a node must know to run an algorithm. Returns null for a custom strategy that is not loaded in this
+ * process, unless its results record it.
  *
  * @param recorded the code that stored results were made with, which a name alone does not tell: null for built-in code
  */
 export type KnowledgeLookup = (
   algorithm: string,
-  recorded?: CodeHashes | null,
+  recorded?: (CodeHashes & { readonly knows?: Knowledge }) | null,
 ) => Promise<Knowledge | null>;
 
 /** Creates a `KnowledgeLookup` for these strategies. */
 export function createKnowledgeLookup(strategies: Algorithms): KnowledgeLookup {
   const builtin = createAlgorithms();
   return async (algorithm, recorded) => {
+    if (recorded?.knows) return recorded.knows;
     const source = recorded === null && builtin.names().includes(algorithm) ? builtin : strategies;
     if (!source.names().includes(algorithm)) return null;
     if (recorded && !source.isCustom(algorithm)) return null;

@@ -2,6 +2,7 @@ import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/version.ts';
 import { attributeHashes } from '../../graph/content-hash.ts';
 import { edgeCountOf } from '../../graph/source.ts';
+import { knowledge } from '../../strategies/describe-strategy.ts';
 import { oncePerSource } from '../networks/per-source.ts';
 import { storedValues } from '../networks/start.ts';
 import { countEarlierRounds, isIdleBeforeNews } from '../plan/model/running-cluster.ts';
@@ -28,6 +29,7 @@ export function createManifest(
   timestamp: string,
 ): Manifest {
   const { isExecutable } = plan.protocol;
+  const strategy = describeCode(plan.algorithm);
   const code = describeCode(plan.protocol);
   const protocol = code && { ...code, ...(isExecutable && { isExecutable }) };
   const earlierRounds = isIdleBeforeNews(plan.spec, plan.protocol)
@@ -54,7 +56,7 @@ export function createManifest(
     runsPerBlock: computeBlockSize(plan, history),
     spec: plan.spec,
     executions: plan.executions.map((parameters) => ({ ...parameters })),
-    strategy: describeCode(plan.algorithm),
+    strategy: strategy && { ...strategy, knows: knowledge(plan.algorithm.strategy) },
     ...(protocol && { protocol }),
     ...(plan.tableFiles && { tableFiles: plan.tableFiles }),
     graphs: plan.graphs.map(

@@ -5,6 +5,7 @@ import { createListSchema, createMapSchema } from '../../base/schema/index.ts';
 import { sizeInBytes } from '../../base/schema/units.ts';
 import { decodeText } from '../../base/text/index.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
+import { KNOWLEDGE_LEVELS } from '../../strategies/describe-strategy.ts';
 import { listAlgorithmNames, parseAlgorithmName } from '../../strategies/index.ts';
 import { findBuiltIn } from '../model/protocols/protocols.ts';
 import {
@@ -71,7 +72,12 @@ const executionFields = {
   spec: simulationSpec,
   executions: createListSchema(z.record(z.string(), z.union([z.number(), z.string()]))),
   /** The file of a custom strategy; null for a built-in one. */
-  strategy: code.nullable(),
+  strategy: code
+    .extend({
+      /** What a node must know, for readers that may not load the strategy. Earlier versions did not record it. */
+      knows: z.enum(KNOWLEDGE_LEVELS).optional(),
+    })
+    .nullable(),
   /** The file of a custom protocol; absent for a built-in one. */
   protocol: code.extend({ isExecutable: z.literal(true).optional() }).optional(),
 };
