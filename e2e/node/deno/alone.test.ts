@@ -55,7 +55,7 @@ test('deno check covers the source', () => {
 test('deno task start ranks algorithms on node services', () => {
   const said = deno(['task', 'start']);
   assert.match(said, /^On karate, .*fastest.*^Ran 45 runs on 34 node services/ms);
-  assert.match(said, /^ {2}deno run -A bin\/gossip.js run --keep 10min /m);
+  assert.match(said, /^ {2}deno run -A bin\/gossip.js run .* --keep 10min\b/m);
   assert.ok(readdirSync(join(cwd, 'results')).some((name) => name.startsWith('karate-default')));
 });
 

@@ -62,7 +62,7 @@ export function formatSearchCommand(given: SearchArguments): string {
 /** Puts the flags that both commands have between their own settings. */
 function formatCommand(
   verb: 'run' | 'best',
-  { paths, flags }: SearchArguments,
+  { paths, flags, prefix = '' }: SearchArguments,
   first: Settings,
   last: Settings,
 ): string {
@@ -71,5 +71,7 @@ function formatCommand(
     path === undefined ? [] : `--${flag} ${shellPath(path)}`,
   );
   const settings = { ...first, ...pickReading(flags), values, name, exact, sample, ...last };
-  return ['gossip', verb, ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
+  return [`${prefix}gossip`, verb, ...paths.map(shellPath), spellFlag(settings), ...folders].join(
+    ' ',
+  );
 }

@@ -4,6 +4,7 @@ import { wrap } from '../../../analysis/answer/format.ts';
 import { createBestAnswer } from '../../../analysis/best/answer.ts';
 import type { Search } from '../../../analysis/best/public.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { readCodeVariables } from '../flags/code-folders.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
 import { plainTable } from '../terminal/table.ts';
@@ -20,7 +21,8 @@ export function printBest(
   flags: RunFlags,
 ): void {
   const answer = createBestAnswer(search, completed, spellFlag);
-  const given = { paths, conditions: toSettings(flags), flags };
+  const { prefix } = readCodeVariables(flags);
+  const given = { paths, conditions: toSettings(flags), flags, prefix };
   const commands = formatWinnerCommands(answer, completed, given);
   const { command, runsOnNodeServices, clusterCommand } = commands;
   if (flags.format === 'json') {

@@ -17,6 +17,8 @@ export interface SearchArguments {
   readonly conditions: Settings;
   /** Only the flags that are no settings are read. */
   readonly flags: Partial<RunFlags & { effort: number }>;
+  /** Sets the variables that the commands need. */
+  readonly prefix?: string;
 }
 
 const NEWS = 20;
@@ -34,7 +36,7 @@ export function formatClusterCommand(
 ): string | undefined {
   const down = findDownShare(plan);
   if (down === null || !isNewsOnNodeServices(plan, given)) return undefined;
-  const { paths, conditions, flags } = given;
+  const { paths, conditions, flags, prefix = '' } = given;
   const { nodes, connect, communities } = conditions;
   const { strategies } = flags;
   const settings: Settings = {
@@ -48,7 +50,7 @@ export function formatClusterCommand(
     seed: plan.seed,
   };
   return [
-    'gossip cluster',
+    `${prefix}gossip cluster`,
     ...paths.map(shellPath),
     spellFlag(settings),
     ...(strategies === undefined ? [] : [`--strategies ${shellPath(strategies)}`]),

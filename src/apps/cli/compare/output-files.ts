@@ -5,7 +5,6 @@ import { MARK_LINES } from '../../../analysis/answer/mark.ts';
 import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
 import type { LiveSummary } from '../../../analysis/live/index.ts';
 import { inputError, msg, type Spelling, setting } from '../../../base/errors/index.ts';
-import { shellWord } from '../../../base/text/index.ts';
 import type { CompletedSimulation } from '../../../simulator/index.ts';
 import { OUTPUT_TABLE } from '../../../simulator/studies/spec.ts';
 import type { Storage } from '../../../storage/index.ts';
@@ -13,6 +12,7 @@ import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { checkOutputs, toOutput } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
+import { formatRunningCommand } from '../program/running-command.ts';
 import { notice } from '../terminal/print.ts';
 import { formatComparison } from './print.ts';
 
@@ -106,8 +106,7 @@ export async function writeOutputFiles(
       : { spreads: [], measures: [] };
   const figureData = { ...read, live };
   if (report !== undefined) {
-    const words = ['gossip', ...process.argv.slice(2), ...more].map(hideFolders);
-    const command = words.map(shellWord).join(' ');
+    const command = formatRunningCommand(['gossip'], more, hideFolders);
     const content = await reportText(comparison, { ...figureData, command, spell });
     await writeOutputs([{ ...toOutput('report', report), content }]);
     console.error(`Report: ${report}`);

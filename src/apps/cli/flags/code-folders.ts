@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { shellWord } from '../../../base/text/index.ts';
 import type { CodeFolders } from '../../../simulator/plugins/index.ts';
 import { listFlag } from './flags.ts';
 
@@ -19,6 +20,8 @@ export const PROGRAMS_FLAG = [
     existsSync(text) ? [...before, text] : listFlag(text, before),
 ] as const;
 
+const VARIABLES = { strategies: 'STRATEGY_DIR', protocols: 'PROTOCOL_DIR' } as const;
+
 /** The parsed values of --strategies, --protocols and --programs. */
 export interface CodeFlags {
   readonly strategies?: string;
@@ -29,10 +32,36 @@ export interface CodeFlags {
 /** Returns the folders with custom code, from the flags and from STRATEGY_DIR and PROTOCOL_DIR. */
 export function codeFolders({ strategies, protocols, programs }: CodeFlags): CodeFolders {
   return {
-    strategies: nonEmpty(strategies, process.env.STRATEGY_DIR),
-    protocols: nonEmpty(protocols, process.env.PROTOCOL_DIR),
+    strategies: nonEmpty(strategies, process.env[VARIABLES.strategies]),
+    protocols: nonEmpty(protocols, process.env[VARIABLES.protocols]),
     ...(programs && { programs }),
   };
+}
+
+/** The custom code of the variables, for a printed command. The user may have set them for one command only. */
+interface CodeOfVariables {
+  /** The folders whose flags are free. */
+  readonly flags: Pick<CodeFlags, keyof typeof VARIABLES>;
+  /** The start of a shell command that sets the others, because a flag takes one folder. */
+  readonly prefix: string;
+}
+
+/** Returns what a printed command needs, besides these flags, to find the same custom code. */
+export function readCodeVariables(
+  given: CodeFlags,
+  show = (folder: string): string => folder,
+): CodeOfVariables {
+  const flags: Record<string, string> = {};
+  let prefix = '';
+  for (const kind of ['strategies', 'protocols'] as const) {
+    const folder = process.env[VARIABLES[kind]];
+    if (!folder || folder === given[kind]) continue;
+    if (given[kind] === undefined) flags[kind] = folder;
+    // The shells of Windows lack this syntax, and keep their variables.
+    else if (process.platform !== 'win32')
+      prefix += `${VARIABLES[kind]}=${shellWord(show(folder))} `;
+  }
+  return { flags, prefix };
 }
 
 /**
@@ -48,7 +77,7 @@ export function codeArguments({ strategies, protocols, programs = [] }: CodeFlag
 }
 
 function nonEmpty(...directories: (string | undefined)[]): string[] {
-  return directories.filter(
+  return [...new Set(directories)].filter(
     (directory): directory is string => directory !== undefined && directory !== '',
   );
 }

@@ -42,7 +42,7 @@ export async function runProgram(
   };
   const program = await createProgram(commands, args[0], groups, done);
   program.hook('preAction', (_, command) => {
-    setRunningCommand(command);
+    setRunningCommand({ command, args });
     prepare(command);
   });
   try {

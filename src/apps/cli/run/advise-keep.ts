@@ -2,16 +2,15 @@ import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
+import { formatRunningCommand } from '../program/running-command.ts';
 
-/** Prints the command of this process with `--keep` and further flags, for the user to paste. */
+/** Prints the running command with `--keep` and further flags, for the user to paste. */
 export function adviseKeep(flags: readonly string[]): void {
   console.error('To watch and step the nodes in a browser, run this, and open the URL it prints:');
   // npm and Deno run a script in the folder of its package, wherever the user is.
   const folder = relative(process.env.INIT_CWD ?? '.', '.');
   if (folder !== '') console.error(`  cd ${shellWord(folder)}`);
-  // At the end, the flags could follow "--", and be taken for paths.
-  const args = process.argv.slice(2).toSpliced(1, 0, '--keep', '10min', ...flags);
-  console.error(`  ${[...listProgramWords(), ...args].map(shellWord).join(' ')}`);
+  console.error(`  ${formatRunningCommand(listProgramWords(), ['--keep', '10min', ...flags])}`);
 }
 
 function listProgramWords(): string[] {
