@@ -4,7 +4,8 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, pictures-4, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names, run-graphs, unused-table or unlimited.
+// whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names, run-graphs, unused-table, unlimited,
+// sources-down or sources-up.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -59,6 +60,7 @@ try {
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
   else if (['underflow', 'rescaled'].includes(process.argv[4])) makeQuiet(process.argv[4]);
+  else if (process.argv[4]?.startsWith('sources-')) makeWithNodesDown(process.argv[4]);
   else if (process.argv[4] === 'file-names') makeWithFileNames();
   else if (process.argv[4] === 'run-graphs') makeWithRunGraphs();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
@@ -255,6 +257,15 @@ function makeLearning(): void {
 function makeQuiet(group: string): void {
   for (const [name, flags] of Object.entries(LONG_QUIET))
     simulate(`${group}-${name}`, 'friends.txt', ...flags.split(' '));
+}
+
+/** From rules 11 on, which wrote the group `sources-up`, these faults spare the source. */
+function makeWithNodesDown(group: string): void {
+  const rumor = 'friends.txt --start source --crash 0.4@1 --repetitions 12 --history none';
+  simulate(`${group}-named`, ...`${rumor} --source max-degree`.split(' '));
+  simulate(`${group}-drawn`, ...rumor.split(' '));
+  const flood = '--nodes 6 --protocol flood --items 2 --source 0 --crash 0.5@0s --repetitions 3';
+  simulate(`time-${group}`, ...flood.split(' '));
 }
 
 function makeRunning(): void {

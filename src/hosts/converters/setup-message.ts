@@ -271,15 +271,16 @@ function fromFaultsMessage({ loss, outages, partitions }: proto.Faults): object 
 
 function toSelectionMessage(selection: Selection) {
   return selection.kind === 'random'
-    ? { random: selection.count }
+    ? { random: selection.count, spared: [...(selection.spared ?? [])] }
     : { nodes: [...selection.nodes] };
 }
 
 function fromSelectionMessage(selection: proto.Selection | undefined, field: string): Selection {
-  const { nodes, random } = selection ?? { nodes: [], random: 0 };
+  const { nodes, random, spared } = selection ?? { nodes: [], random: 0, spared: [] };
   if (random > 0 && nodes.length > 0)
     throw inputError(`${field} must set either "nodes" or "random", not both`);
-  return nodes.length > 0 ? { kind: 'nodes', nodes } : { kind: 'random', count: random };
+  if (nodes.length > 0) return { kind: 'nodes', nodes };
+  return { kind: 'random', count: random, ...(spared.length > 0 && { spared }) };
 }
 
 function toDurationMessage(duration: Duration) {

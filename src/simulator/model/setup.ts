@@ -181,7 +181,7 @@ const duration = (shortest: number) =>
 const pause = duration(MIN_DURATION_ROUNDS);
 const nodes = z.discriminatedUnion('kind', [
   kind('nodes', { nodes: counts }),
-  kind('random', { count }),
+  kind('random', { count, spared: counts.optional() }),
 ]);
 const delay = count.max(MAX_TIME_MICROS);
 const openEnd = delay.or(z.literal(Infinity));
@@ -327,6 +327,7 @@ const setup: z.ZodType<Setup> = z.strictObject({
         z.strictObject({ nodes: counts, isDrawn: z.literal(true).optional() }),
       ]),
       count: count.optional(),
+      isUp: z.literal(true).optional(),
     }),
   ]),
   redraw: word(['graph', 'run']),

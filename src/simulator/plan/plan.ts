@@ -49,6 +49,7 @@ import { withRolloutSizes } from './model/fault-times.ts';
 import { isWithoutEffect, withoutSameAddress } from './model/faults.ts';
 import { resolveReadInterval } from './model/read-interval.ts';
 import { withRunningCluster } from './model/running-cluster.ts';
+import { withSourcesUp } from './model/sources-up.ts';
 import {
   checkDatagramLimit,
   createTimeSettings,
@@ -65,7 +66,7 @@ import {
   planGraph,
   withSelectedCounts,
 } from './plan-graph.ts';
-import { applyFaultRules, currentRules } from './rules.ts';
+import { applyFaultRules, CORRECTIONS, currentRules } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 import { reportUnusedInput } from './unused-input.ts';
 
@@ -324,7 +325,7 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
   const { seed, aggregate, schedule, behavior, until, spec } = plan;
   const { source, words, start, rates, faults, latency, uploads } = planned;
   const network = latency && { latency, uploads, isComplete: source.isComplete === true };
-  return {
+  const setup: Setup = {
     graph: source.graph,
     graphWords: words,
     seed,
@@ -345,6 +346,8 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
     ...(network && { time: createTimeSettings(plan, plan.executions[execution], network) }),
   };
+  const { revision, affects } = CORRECTIONS.sources;
+  return plan.rules >= revision && affects(plan) ? withSourcesUp(setup) : setup;
 }
 
 /** Returns the same simulation with another seed. */

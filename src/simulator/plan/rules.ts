@@ -22,6 +22,7 @@ import { isMembership } from '../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../model/settings.ts';
 import { hasWindow } from '../model/time/settings.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
+import { mayStartDown } from './model/sources-up.ts';
 
 /**
  * The fields of a plan or manifest that determine whether a correction affects the simulation. They are available
@@ -131,6 +132,11 @@ export const CORRECTIONS = {
         Boolean(faults?.loss) || listFaults(faults).some(({ kind }) => kind === 'loss');
       return mtu !== 'none' && hasLoss && hasTcpPreset(simulation);
     },
+  },
+  sources: {
+    revision: 11,
+    problem: 'the nodes that are down from the start can include its source',
+    affects: ({ spec }) => mayStartDown(spec),
   },
 } as const satisfies Record<string, Correction>;
 

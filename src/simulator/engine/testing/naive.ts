@@ -61,7 +61,8 @@ export function createNaive(configuration: HostConfiguration) {
     const purpose = configuration.start.kind === 'source' ? Purpose.source : Purpose.start;
     const startKey = configuration.redraw === 'run' ? key(purpose, repetition) : key(purpose);
     faults?.begin(repetition);
-    const isDown = runningFor === undefined ? undefined : faults?.ofRound(1).isDown;
+    const isUp = runningFor !== undefined || 'isUp' in configuration.start;
+    const isDown = isUp ? faults?.ofRound(1).isDown : undefined;
     const values = startValues(graph, configuration.start, aggregate, startKey, isDown);
     range = Math.max(...values) - Math.min(...values);
     nodes.length = 0;

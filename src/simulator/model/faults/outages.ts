@@ -108,11 +108,13 @@ export function select(
   if (selection.kind === 'nodes') return selection.nodes;
   const nodes = listNodes(new Uint32Array(nodeCount));
   if (selection.count >= nodeCount) return nodes;
-  for (let place = 0; place < selection.count; place++) {
+  const spared = new Set(selection.spared?.slice(0, nodeCount - selection.count));
+  // Skipping a spared node keeps the other nodes of a draw.
+  for (let place = 0, taken = 0; taken < selection.count; place++) {
     const other = place + integer(k0, k1, place, nodeCount - place);
-    const held = nodes[place];
-    nodes[place] = nodes[other];
-    nodes[other] = held;
+    const drawn = nodes[other];
+    nodes[other] = nodes[place];
+    if (!spared.has(drawn)) nodes[taken++] = drawn;
   }
   return nodes.subarray(0, selection.count);
 }

@@ -11,7 +11,12 @@ export type Duration =
 /** A subset of the graph's nodes: either an explicit list, or `count` nodes drawn at random for each run. */
 export type Selection =
   | { readonly kind: 'nodes'; readonly nodes: readonly number[] }
-  | { readonly kind: 'random'; readonly count: number };
+  | {
+      readonly kind: 'random';
+      readonly count: number;
+      /** Nodes that are drawn only if there are too few others. */
+      readonly spared?: readonly number[];
+    };
 
 /** The default grace period of a node that leaves. It is Serf's LeavePropagateDelay. */
 export const DEFAULT_GRACE = '1s';

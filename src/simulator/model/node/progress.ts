@@ -78,18 +78,18 @@ export function computeRunStart(configuration: HostConfiguration, repetition: nu
   const purpose = start.kind === 'source' ? Purpose.source : Purpose.start;
   const draw = redraw === 'run' ? [repetition] : [];
   const key = deriveStreamKey(configuration, purpose, ...draw);
-  const values = startValues(graph, start, aggregate, key, findLongDown(configuration, repetition));
+  const values = startValues(graph, start, aggregate, key, findDown(configuration, repetition));
   return { values, final: finalValue(aggregate, values), allowed: tolerance * spread(values) };
 }
 
-/** Returns the nodes of a running cluster that are already down when a rumor starts, so that it cannot start there. */
-function findLongDown(
+/** Returns the nodes that are already down when a rumor starts, if it must not start there. */
+function findDown(
   configuration: HostConfiguration,
   repetition: number,
 ): RoundFaults['isDown'] | undefined {
   const { runningFor, start, faults } = configuration;
-  if (runningFor === undefined || start.kind !== 'source' || !faults?.outages.length)
-    return undefined;
+  if (start.kind !== 'source' || !faults?.outages.length) return undefined;
+  if (runningFor === undefined && !start.isUp) return undefined;
   const drawn = createFaults(configuration)!;
   drawn.begin(repetition);
   return drawn.ofRound(1).isDown;

@@ -25,6 +25,8 @@ export type Start =
           };
       /** Number of sources, at most the number of nodes; by default 1. */
       readonly count?: number;
+      /** Whether random sources are drawn among the nodes that are up in round 1. A running cluster implies it. */
+      readonly isUp?: true;
     };
 
 /** Returns the value of the sources, which will spread: the smaller of 0 and 1 for a minimum, otherwise the larger. */

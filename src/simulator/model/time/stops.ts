@@ -3,7 +3,7 @@ import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { deriveKey, type Key, unit } from '../../../base/random/index.ts';
 import type { FaultKind } from '../faults/fault-list.ts';
 import { drawDuration, select } from '../faults/outages.ts';
-import type { Duration, LateJoin, Outage } from '../faults/settings.ts';
+import type { Duration, LateJoin, Outage, Selection } from '../faults/settings.ts';
 
 /**
  * The stops of one fault that begin during the run, sorted by node and then by time. In stop i, the node `nodes[i]` goes
@@ -129,12 +129,7 @@ export function drawJoins(
   key: Key,
   { nodeCount, begin, end }: Run,
 ): Stops {
-  const isSpared = contact !== null && selection.kind === 'random';
-  const places = placeNodes(
-    select(selection, nodeCount - +isSpared, key).map((node) =>
-      isSpared && node >= contact ? node + 1 : node,
-    ),
-  );
+  const places = placeNodes(selectJoiners(selection, contact, nodeCount, key));
   const nodes = Uint32Array.from(places.keys()).sort();
   const times = new Float64Array(2 * nodes.length);
   for (const [stop, node] of nodes.entries()) {
@@ -143,6 +138,17 @@ export function drawJoins(
     times[2 * stop + 1] = start < end ? start : Infinity;
   }
   return { kind: 'join', forgets: true, nodes, times };
+}
+
+/** Like `select`, but draws among the nodes other than the contact. */
+function selectJoiners(selection: Selection, contact: number | null, nodeCount: number, key: Key) {
+  if (contact === null || selection.kind === 'nodes') return select(selection, nodeCount, key);
+  const spared = selection.spared
+    ?.filter((node) => node !== contact)
+    .map((node) => (node > contact ? node - 1 : node));
+  return select({ ...selection, spared }, nodeCount - 1, key).map((node) =>
+    node >= contact ? node + 1 : node,
+  );
 }
 
 /** Returns stops that begin when their nodes stop running, rather than when they begin to leave. */
