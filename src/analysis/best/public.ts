@@ -37,7 +37,8 @@ export interface Candidate {
 /** A candidate with the trials that it had. Runs that did not finish count with the rounds that they were given. */
 export interface RacedCandidate extends Candidate {
   readonly runs: number;
-  readonly meanRounds: number;
+  /** Null if the rumor could spread in none of its runs. */
+  readonly meanRounds: number | null;
   readonly unfinished: number;
 }
 

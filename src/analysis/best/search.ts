@@ -3,7 +3,7 @@
  * the caller simulates, because the winner of a race has usually been lucky in it.
  */
 
-import { inputError, msg } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { mapValues, type Settings } from '../../base/schema/record.ts';
 import { binomialTail, mean, pairedMeans, runsNeeded } from '../../base/statistics/index.ts';
 import { formatCount } from '../../base/text/index.ts';
@@ -34,6 +34,7 @@ const RACES = Object.keys(SHARE) as Race[];
 /** The share of the budget for the new runs. */
 const CONFIRMATION_SHARE = 0.2;
 const PILOT_RUNS = 8;
+const MAX_PILOT_RUNS = 64;
 /** Trials end after this many times the rounds of the longest pilot run. */
 const LIMIT_FACTOR = 4;
 /** The highest effort. */
@@ -83,7 +84,7 @@ export async function searchBest(
 ): Promise<Search> {
   const { plan: basePlan } = given[0];
   const { maxRounds } = basePlan;
-  const [pilot] = await createTrials(options).draw([basePlan], PILOT_RUNS);
+  const pilot = await drawPilot(basePlan, options);
   if (!pilot.some(({ isFinished }) => isFinished)) {
     throw inputError(
       msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: ${adviseOnUnfinished(basePlan)}`,
@@ -158,7 +159,7 @@ export async function searchBest(
       return {
         ...entrant.candidate,
         runs: all.length,
-        meanRounds: mean(listRounds(all)),
+        meanRounds: listRounds(all).length > 0 ? mean(listRounds(all)) : null,
         unfinished: countUnfinished(all),
       };
     }),
@@ -189,6 +190,21 @@ function countRunsToTell(
   return 100 * Math.ceil(Math.max(0, ...counts) / 100);
 }
 
+/** Returns the first trials of `default` that have not stalled. Throws GossipError `input` if there are none. */
+async function drawPilot(plan: SimulationPlan, options: SearchOptions): Promise<Trial[]> {
+  const trials = createTrials(options);
+  for (let runs = PILOT_RUNS; ; runs *= 2) {
+    const [drawn] = await trials.draw([plan], runs);
+    const pilot = drawn.filter(({ isStalled }) => !isStalled);
+    const isLast = runs >= MAX_PILOT_RUNS;
+    if (pilot.length >= (isLast ? 1 : PILOT_RUNS / 2)) return pilot;
+    if (!isLast) continue;
+    throw inputError(
+      msg`the rumor could not spread in any of ${runs} runs of default, because its source was down or cut off: choose another ${setting('source')}`,
+    );
+  }
+}
+
 /** Tests whether trials stop at the limit significantly more often than their pairs, with McNemar's exact test. */
 function failsMoreOften(trials: readonly Trial[], control: readonly Trial[]): boolean {
   const differing = trials.filter(({ isFinished }, run) => isFinished !== control[run].isFinished);
@@ -197,6 +213,9 @@ function failsMoreOften(trials: readonly Trial[], control: readonly Trial[]): bo
 
 /** An entrant that fails to finish significantly more often than the baseline cannot win. */
 function createRules(trials: Trials, baseline: Entrant, usualRounds: number): RaceRules<Entrant> {
+  // Runs are paired by position, so one that has stalled stays, with a time that favors no entrant.
+  const toRounds = (all: readonly Trial[]) =>
+    all.map(({ rounds, isStalled }) => (isStalled ? usualRounds : rounds));
   return {
     batch: countTrialsPerCluster(baseline.plan),
     async draw(entrants, runs) {
@@ -204,9 +223,9 @@ function createRules(trials: Trials, baseline: Entrant, usualRounds: number): Ra
         entrants.map(({ plan }) => plan),
         runs,
       );
-      if (!drawn.some(countUnfinished)) return drawn.map(listRounds);
+      if (!drawn.some(countUnfinished)) return drawn.map(toRounds);
       const [control] = await trials.draw([baseline.plan], runs);
-      return drawn.map((all) => (failsMoreOften(all, control) ? null : listRounds(all)));
+      return drawn.map((all) => (failsMoreOften(all, control) ? null : toRounds(all)));
     },
     cost: ({ plan }, rounds = usualRounds) => costOf(plan, rounds),
     level: ({ candidate, plan }) => rateKnowledge(candidate, knowledge(plan.algorithm.strategy)),

@@ -1,6 +1,8 @@
 /** Runs that only serve to choose among candidates, and are never stored. */
+import { type SettingValues, settingValues } from '../../simulator/model/setting-values.ts';
 import type { SimulationPlan } from '../../simulator/plan/index.ts';
 import type { CompletedRun } from '../../simulator/record/history.ts';
+import { hasStalled } from '../../simulator/record/stalled.ts';
 import type { OnResult } from '../../simulator/run/executors/execute-run.ts';
 import type { RecordingSetup } from '../../simulator/run/executors/recording-executor.ts';
 import type { RunResult } from '../../simulator/run/executors/tally.ts';
@@ -29,11 +31,20 @@ export interface Trial {
   readonly rounds: number;
   /** False if it stopped at the round limit. A run that is cut off has finished. */
   readonly isFinished: boolean;
+  /** See `hasStalled`. */
+  readonly isStalled: boolean;
 }
 
-/** Returns the rounds of each trial. */
+/** Returns the rounds of the trials that have not stalled. */
 export const listRounds = (trials: readonly Trial[]): number[] =>
-  trials.map(({ rounds }) => rounds);
+  trials.filter(({ isStalled }) => !isStalled).map(({ rounds }) => rounds);
+
+function toTrial(result: RunResult, settings: SettingValues): Trial {
+  const { rounds, converged, value, cutOff, holding, nodes, counts } = result;
+  const shares = { reached: holding / nodes, cut_off: cutOff / nodes };
+  const isStalled = hasStalled({ converged, value, useful: counts.useful, ...shares }, settings);
+  return { rounds, isFinished: converged || cutOff > 0, isStalled };
+}
 
 /** Counts the trials that stopped at the round limit. */
 export const countUnfinished = (trials: readonly Trial[]): number =>
@@ -69,10 +80,9 @@ export function createTrials(
     const first = FIRST_REPETITION + trials.length;
     const repetitions = Array.from({ length: runs - trials.length }, (_, index) => first + index);
     if (repetitions.length === 0) return;
+    const settings = settingValues(plan.spec);
     await executor.executeAll(await createSetup(plan), repetitions, async (repetition, result) => {
-      const { rounds, converged, cutOff } = result as RunResult;
-      const trial = { rounds, isFinished: converged || cutOff > 0 };
-      trials[repetition - FIRST_REPETITION] = trial;
+      trials[repetition - FIRST_REPETITION] = toTrial(result as RunResult, settings);
       onTrial(plan);
       signal?.throwIfAborted();
     });

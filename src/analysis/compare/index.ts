@@ -38,8 +38,8 @@ export {
 } from './questions/comparison.ts';
 export { resolveBaseline } from './questions/groups.ts';
 export {
+  listRounds,
   type RunsSummary,
-  roundsOf,
   summarize,
 } from './questions/summarize.ts';
 export { computeTrendLayout } from './questions/trend/trend.ts';

@@ -52,7 +52,8 @@ export function describeEpidemic(
   const { outbreaks, sourceDown, runs, estimates, meanRounds: rounds } = row;
   const size = estimates.final_size?.value ?? null;
   const peak = estimates.peak?.value ?? null;
-  if (rounds === null || size === null || peak === null) return null;
+  const hasEnded = rounds !== null || sourceDown?.runs === runs;
+  if (!hasEnded || size === null || peak === null) return null;
   const conclude = (id: NoteId, clauses: string[], detail: string | false) => [
     ...withPrecedence(
       'answer',
@@ -76,7 +77,7 @@ export function describeEpidemic(
   }
   if (outbreaks === undefined) {
     const reach = `On ${place}, ${name}${runs > 1 ? ' on average' : ''} reaches ${describeSize(size, row)}`;
-    const whole = `${reach}, ${describeCourse({ peak, rounds })}${includedClause([row])}`;
+    const whole = `${reach}, ${describeCourse({ peak, rounds: rounds! })}${includedClause([row])}`;
     return conclude('reach', [whole, reach], describeScatter(row));
   }
   const groups = `On ${place}, the runs of ${name} fall into two groups: ${describeGroups(outbreaks, row)}`;
@@ -98,8 +99,11 @@ export function warnOfSourceDown(rows: readonly OutcomeRow[]): DraftNote[] {
   const shareOf = ({ sourceDown, runs }: OutcomeRow) => sourceDown!.runs / runs;
   const row = hit.reduce((a, b) => (shareOf(b) > shareOf(a) ? b : a));
   if (rows.length === 1)
-    return warnings('without-source', "The table's means include the runs without a source.");
-  const mixed = `Means include runs without a source in ${hit.length} of ${rows.length} cases`;
+    return warnings(
+      'without-source',
+      "Except for the rounds, the table's means include the runs without a source.",
+    );
+  const mixed = `Means other than the rounds include runs without a source in ${hit.length} of ${rows.length} cases`;
   return withBriefs(
     warnings(
       'without-source',

@@ -30,6 +30,7 @@ import {
 import type { NoteId } from '../../answer/note-id.ts';
 import { isEpidemicRow, isPlain, PLAIN_TEXTS } from '../data/combination.ts';
 import {
+  countCutOff,
   countStoppedAtLimit,
   cutOffSentences,
   describeNonDefaultEnds,
@@ -98,12 +99,15 @@ function roundsColumn(rows: readonly OutcomeRow[]): OutcomeColumn {
     definition: `rounds: mean number of rounds ${endsText(rows.map(endOf))}.`,
     cell(row) {
       const cell = column.cell(row);
-      const { cutOff, runs } = row;
-      if (!cutOff) return cell;
+      const { stalled, runs } = row;
+      const cutOff = countCutOff(row);
+      if (stalled?.runs === runs) return textCell('-', ['no run could spread'], null);
+      if (!cutOff && !stalled) return cell;
       const [value, ...remarks] = cell.lines;
-      const share = `${cutOff} of ${runs} cut off: ${shareRangeText(cutOff, runs)}`;
+      if (cutOff) remarks.push(`${cutOff} of ${runs} cut off: ${shareRangeText(cutOff, runs)}`);
+      if (stalled) remarks.push(`${stalled.runs} of ${runs} could not spread`);
       return {
-        ...textCell(value, [...remarks, share]),
+        ...textCell(value, remarks),
         value: cell.value,
         interval: cell.interval,
       };
@@ -195,7 +199,7 @@ export const ROUNDS_PRESENTATION: Presentation = {
     },
   ],
   describeRow(row, place, rowName, isAlone) {
-    const { meanRounds, interval, runs, converged, rumor, estimates } = row;
+    const { meanRounds, interval, runs, converged, rumor, estimates, stalled } = row;
     const name = isAlone ? nameOnlyRow(row) : rowName;
     const epidemic = describeEpidemic(row, place, name);
     if (epidemic !== null) return epidemic;
@@ -206,10 +210,14 @@ export const ROUNDS_PRESENTATION: Presentation = {
         'answer',
         about('residue', answer('reach', `${name} reaches ${reachText(row)}`)),
       );
+    const unfinished =
+      stalled?.runs === runs
+        ? `the rumor could not spread in any run of ${name}`
+        : shareText(runs - converged, runs, `runs of ${name} did not converge`);
     const result =
       meanRounds === null
-        ? shareText(runs - converged, runs, `runs of ${name} did not converge`)
-        : estimates.rounds!.isAlike
+        ? unfinished
+        : estimates.rounds!.isAlike && !stalled
           ? `${name} took ${meanRounds} ${meanRounds === 1 ? 'round' : 'rounds'} in all ${runs} runs${includedClause([row])}`
           : `${name} takes ${formatValue(meanRounds, PLAIN, interval)} rounds${includedClause([row])}`;
     const share = row.reached ?? 1;

@@ -14,7 +14,7 @@ import {
 import type { RunOutcome } from '../../../simulator/record/outcomes.ts';
 import { isLive } from './late-runs.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import { outcomeIn } from './statistic.ts';
+import { isStalledFor, outcomeIn } from './statistic.ts';
 
 /**
  * The comparison of an outcome between a sample and the baseline. The p-value and the interval are corrected for
@@ -52,8 +52,9 @@ export function computeMeans(
   sample: Sample,
   outcome: RunOutcome,
 ): TwoMeans | null {
-  const pairs = pairRuns(baseline, sample);
-  const values = readRatioValues(pairs ?? [baseline.runs, sample.runs], outcome);
+  const counted = [baseline, sample].map((given) => withoutStalled(given, outcome));
+  const pairs = pairRuns(counted[0], counted[1]);
+  const values = readRatioValues(pairs ?? [counted[0].runs, counted[1].runs], outcome);
   if (values === null || values.some(({ length }) => length < MIN_VALUES_FOR_INTERVAL)) return null;
   return pairs === null ? separateMeans(...values) : pairedMeans(...values);
 }
@@ -70,11 +71,12 @@ export function computeContrast(
   outcome: RunOutcome,
   comparisons: number,
 ): Contrast | null {
-  const values = readRatioValues([baseline.runs, sample.runs], outcome);
-  if (values === null) return null;
+  const counted = [baseline, sample].map((given) => withoutStalled(given, outcome));
+  const values = readRatioValues([counted[0].runs, counted[1].runs], outcome);
+  if (values === null || values.some(({ length }) => length === 0)) return null;
   // Without latency, the mean delivery time can be 0, and the ratio is then undefined.
   if (values.some((items) => mean(items) === 0)) return null;
-  const pairs = pairRuns(baseline, sample);
+  const pairs = pairRuns(counted[0], counted[1]);
   const means = computeMeans(baseline, sample, outcome);
   const { numerator, denominator } = means ?? separateMeans(...values);
   const test = means && testRatio(means, comparisons);
@@ -87,6 +89,14 @@ export function computeContrast(
     means,
     isSame: pairs?.[0].every((run, i) => isSameRun(run, pairs[1][i], outcome)) ?? false,
   };
+}
+
+/** Returns a sample with only the runs that tell something about an outcome, which may be none. */
+export function withoutStalled(
+  sample: Sample,
+  outcome: Parameters<typeof isStalledFor>[0],
+): Sample {
+  return { ...sample, runs: sample.runs.filter((run) => !isStalledFor(outcome, run, sample)) };
 }
 
 type TwoRunLists = readonly [baseline: readonly ComparedRun[], sample: readonly ComparedRun[]];

@@ -49,6 +49,7 @@ interface RunCounts {
   readonly runs: number;
   readonly converged: number;
   readonly cutOff?: number;
+  readonly stalled?: { readonly runs: number; readonly cutOff: number };
 }
 
 /** Returns the number of runs that stopped at the round limit. */
@@ -56,23 +57,34 @@ export function countStoppedAtLimit({ runs, converged, cutOff = 0 }: RunCounts):
   return runs - converged - cutOff;
 }
 
+/** Returns the number of runs that were cut off, and whose rounds count. */
+export function countCutOff({ cutOff = 0, stalled }: RunCounts): number {
+  return cutOff - (stalled?.cutOff ?? 0);
+}
+
 function sumRunCounts(rows: readonly RunCounts[]) {
-  const sum = (field: keyof RunCounts) => rows.reduce((all, row) => all + (row[field] ?? 0), 0);
-  return { runs: sum('runs'), cutOff: sum('cutOff') };
+  const sum = (count: (row: RunCounts) => number) => rows.reduce((all, row) => all + count(row), 0);
+  return {
+    runs: sum(({ runs }) => runs),
+    cutOff: sum(countCutOff),
+    stalled: sum(({ stalled }) => stalled?.runs ?? 0),
+  };
 }
 
-/** Returns a clause to append to a statement about the rounds of these rows. Empty unless some runs were cut off. */
+/** Returns a clause to append to a statement about the rounds of these rows. Empty unless some runs were cut off or stalled. */
 export function includedClause(rows: readonly RunCounts[]): string {
-  const { runs, cutOff } = sumRunCounts(rows);
-  return cutOff === 0
-    ? ''
-    : `, including ${cutOff} of ${runs} runs that were cut off and did not converge`;
+  const { runs, cutOff, stalled } = sumRunCounts(rows);
+  const included = `, including ${cutOff} of ${runs} runs that were cut off and did not converge`;
+  const leftOut = `, not counting ${stalled} of ${runs} runs in which the rumor could not spread`;
+  return `${cutOff > 0 ? included : ''}${stalled > 0 ? leftOut : ''}`;
 }
 
-/** Returns sentences that explain the cut-off runs of these rows, if there are any. */
+/** Returns sentences that explain the cut-off and the stalled runs of these rows, if there are any. */
 export function cutOffSentences(rows: readonly RunCounts[]): string[] {
-  const { runs, cutOff } = sumRunCounts(rows);
-  return cutOff === 0 ? [] : [`${cutOffText(cutOff, runs)}. The rounds include these runs.`];
+  const { runs, cutOff, stalled } = sumRunCounts(rows);
+  const included = `${cutOffText(cutOff, runs)}. The rounds include these runs.`;
+  const leftOut = `In ${stalled} of ${runs} runs, the rumor could not spread, because the nodes that had it went down or were cut off. The rounds leave out these runs.`;
+  return [...(cutOff > 0 ? [included] : []), ...(stalled > 0 ? [leftOut] : [])];
 }
 
 /**

@@ -34,7 +34,14 @@ import {
   poolsRuns,
   readDeliveries,
 } from './pooled.ts';
-import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
+import {
+  countedRuns,
+  isDetection,
+  measuredIn,
+  outcomeBounds,
+  type Statistic,
+  valuesIn,
+} from './statistic.ts';
 import { hasTrait, isPlainDelivery } from './traits.ts';
 
 /** A value with its 95 % confidence interval. */
@@ -88,7 +95,7 @@ export function estimate(
   level = 0.95,
 ): Estimate {
   const values = valuesIn(experiments, statistic);
-  const allRuns = experiments.reduce((sum, { runs }) => sum + runs.length, 0);
+  const allRuns = experiments.reduce((sum, runs) => sum + countedRuns(runs, statistic).length, 0);
   const whole = poolsRuns(statistic)
     ? summarizePooled(experiments, statistic, level)
     : summarizeValues(values, statistic, level);

@@ -14,7 +14,7 @@ import { bonferroniLevel, differenceProbability, haveSameDraws } from './contras
 import { estimate } from './estimate.ts';
 import { outlierShare, pooledInterval } from './pooled.ts';
 import type { Sample } from './samples.ts';
-import { type Statistic, valuesIn } from './statistic.ts';
+import { countedRuns, type Statistic, valuesIn } from './statistic.ts';
 
 /** The ratio of a statistic between two lists of samples. */
 export interface Ratio {
@@ -54,10 +54,14 @@ export function computeRatios(
  * if the statistic is not a mean, or if there are too few runs.
  */
 function meansIn(
-  first: readonly Sample[],
-  other: readonly Sample[],
+  allFirst: readonly Sample[],
+  allOther: readonly Sample[],
   statistic: Statistic,
 ): TwoMeans | null {
+  // Runs with the same faults mostly stall together, and the others are then still paired.
+  const [first, other] = [allFirst, allOther].map((samples) =>
+    samples.map((sample) => ({ ...sample, runs: countedRuns(sample, statistic) })),
+  );
   const numerator = valuesIn(first, statistic);
   const denominator = valuesIn(other, statistic);
   if (

@@ -22,6 +22,7 @@ import {
   TIMED_OUTCOME_LIST,
   UNRESERVED,
 } from '../../../simulator/record/outcomes.ts';
+import { hasStalled } from '../../../simulator/record/stalled.ts';
 import { outcomesOfProtocol } from '../../../simulator/record/timed-outcomes.ts';
 import type { Experiment, StatisticKind } from './claim.ts';
 import { extendToWholeGraph } from './left-out.ts';
@@ -307,10 +308,29 @@ export function isAboutReturns(statistic: Statistic): boolean {
   return statistic.subject === 'holdings' || hasTrait(statistic, 'per restart');
 }
 
+/** Whether a run tells nothing about an outcome, because that is a time, and the rumor could not spread. */
+export function isStalledFor(
+  { dimension, missing }: Pick<Statistic, 'dimension' | 'missing'>,
+  run: ComparedRun,
+  { settings }: Experiment,
+): boolean {
+  // The other times are missing in such a run anyway.
+  return dimension === 'rounds' && missing?.policy === 'censored' && hasStalled(run, settings);
+}
+
+/** Returns the runs that an outcome is summarized over. Stalled ones stay only if no other is left. */
+export function countedRuns(
+  experiment: Experiment,
+  outcome: Pick<Statistic, 'dimension' | 'missing'>,
+): readonly ComparedRun[] {
+  const counted = experiment.runs.filter((run) => !isStalledFor(outcome, run, experiment));
+  return counted.length > 0 ? counted : experiment.runs;
+}
+
 /**
- * Returns the outcome's value in each run. The value is Infinity if the run ended before the outcome could be measured,
- * and NaN if it is unknown. Runs without a crash, leave or return are skipped for the outcomes of those, and runs without a
- * published item for pooled outcomes, unless no other run is left.
+ * Returns the outcome's value in each of the `countedRuns`. The value is Infinity if the run ended before the outcome
+ * could be measured, and NaN if it is unknown. Runs without a crash, leave or return are skipped for the outcomes of
+ * those, and runs without a published item for pooled outcomes, unless no other run is left.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const source = findSource(statistic);
@@ -320,10 +340,10 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
     // only if the experiment has a fault that ends.
     const isAwaited =
       isNullable && missing && (statistic.subject !== 'agreement' || hasEndingFault(experiment));
-    return experiment.runs.map((run) => {
+    return countedRuns(experiment, statistic).map((run) => {
       const value = read(run, experiment);
       if (value === undefined) return Number.NaN;
-      if (missing?.isUnfinished?.(run)) return Infinity;
+      if (missing?.isUnfinished?.(run) || isStalledFor(statistic, run, experiment)) return Infinity;
       return value ?? (isAwaited && !missing.isMoot?.(run) ? Infinity : Number.NaN);
     });
   });
@@ -345,7 +365,7 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
 export function measuredIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read } = findSource(statistic);
   return experiments.flatMap((experiment) =>
-    experiment.runs.flatMap((run) => read(run, experiment) ?? []),
+    countedRuns(experiment, statistic).flatMap((run) => read(run, experiment) ?? []),
   );
 }
 
@@ -364,7 +384,8 @@ export function lowerBoundsIn(
   const { read } = findSource(statistic);
   const step = isInteger(statistic) ? 1 : 0;
   const bounds = experiments.flatMap((experiment) =>
-    experiment.runs.map((run) => {
+    countedRuns(experiment, statistic).map((run) => {
+      if (isStalledFor(statistic, run, experiment)) return Infinity;
       const value = read(run, experiment);
       const isAhead = value === null || hasTrait(statistic, 'cumulative');
       if (isMoment && isAhead && isAtRoundLimit(run)) return run.num_rounds! + step;

@@ -20,13 +20,13 @@ import type { Sample } from '../data/samples.ts';
 import { defaultStatistic, type Statistic } from '../data/statistic.ts';
 import { exceedsUplink } from '../data/support/queues.ts';
 import type { SampleGroup } from './groups.ts';
-import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
+import { byReach, listRounds, type RunsSummary } from './summarize.ts';
 
 /** The results of one algorithm and its parameters on one graph, compared with the other rows of the table. */
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {
   /** The name of the graph in the simulation that this row comes from. */
   readonly graph: string;
-  /** The rounds of each run, ordered by run number; null for a run that did not converge. Empty for timed runs. */
+  /** The rounds of each run that counts, ordered by run number; null for one that did not finish. Empty for timed runs. */
   readonly rounds: readonly (number | null)[];
   /** Standard deviation of the rounds (divisor n - 1). Null if a run did not converge or there is only one run. */
   readonly deviation: number | null;
@@ -102,7 +102,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const ranks = computeRanks(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {
     const { runs, conditions: sampleConditions, ...identity } = member.sample;
-    const rounds = member.summary.lowerBound !== null ? runs.map(roundsOf) : [];
+    const rounds = member.summary.lowerBound !== null ? listRounds([member.sample]) : [];
     const deviation = standardDeviation(rounds);
     const isBaseline = member.baseline === member.sample;
     return {

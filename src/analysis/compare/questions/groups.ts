@@ -6,7 +6,7 @@ import { resolveAlgorithmName } from '../../../strategies/name.ts';
 import type { Objection } from '../data/claim.ts';
 import { isPlain, PLAIN_TEXTS, subjectOf } from '../data/combination.ts';
 import { type Conditions, conditionsKey } from '../data/conditions.ts';
-import { type Contrast, computeContrast } from '../data/contrast.ts';
+import { type Contrast, computeContrast, withoutStalled } from '../data/contrast.ts';
 import { kindOf } from '../data/kinds/index.ts';
 import type { MainOutcomes } from '../data/kinds/main-outcomes.ts';
 import { questionError } from '../data/parse-statistic.ts';
@@ -113,10 +113,11 @@ function createGroup(samples: readonly Sample[], by: ComparedBy, main?: MainOutc
   );
   const disputed = new Set(samples.filter((_, index) => objections[index]));
   const members = samples.map((sample, index) => {
-    const values = sample.runs
+    const { runs } = withoutStalled(sample, outcome);
+    const values = runs
       .map((run) => outcomeIn(run, outcome))
       .filter((value) => typeof value === 'number');
-    const known = values.length / sample.runs.length;
+    const known = values.length / Math.max(1, runs.length);
     const baseline = baselines.find(({ seed }) => seed === sample.seed) ?? baselines.at(0) ?? null;
     return {
       sample,

@@ -1,4 +1,5 @@
 /** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
+
 import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../../base/statistics/index.ts';
 import { readEnding } from '../../../simulator/evidence/ending.ts';
 import type { Aggregate } from '../../../simulator/model/index.ts';
@@ -10,6 +11,7 @@ import {
   type OutcomeName,
   type RunOutcome,
 } from '../../../simulator/record/outcomes.ts';
+import { hasStalled } from '../../../simulator/record/stalled.ts';
 import type { PartialRunRow } from '../../../simulator/results/index.ts';
 import type { Experiment } from '../data/claim.ts';
 import { type Estimate, estimate, measuredPart } from '../data/estimate.ts';
@@ -23,7 +25,7 @@ import {
 import { parseStatistic } from '../data/parse-statistic.ts';
 import { countUnpublished, type Unpublished } from '../data/pooled.ts';
 import type { ComparedRun, Sample } from '../data/samples.ts';
-import { defaultStatistic, outcomeIn, statisticName } from '../data/statistic.ts';
+import { defaultStatistic, statisticName, valuesIn } from '../data/statistic.ts';
 
 /** The fields of a run that a summary needs. */
 type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
@@ -71,9 +73,14 @@ export interface RunsSummary {
   readonly converged: number;
   /**
    * The number of runs that ended without converging because nodes were permanently unreachable. Absent if there are
-   * none. These runs are included in the statistics of rounds.
+   * none. These runs are included in the statistics of rounds, unless they have stalled.
    */
   readonly cutOff?: number;
+  /**
+   * The runs in which the rumor could not spread, and how many of them are among `cutOff`. The statistics of rounds
+   * leave them out. Absent if there are none.
+   */
+  readonly stalled?: { readonly runs: number; readonly cutOff: number };
   /**
    * The number of runs in which all nodes received the rumor, or null if unknown. Set only if nodes can lose interest
    * in at least one row of the table.
@@ -214,16 +221,22 @@ function summarizeOutcomes(
     findSourceDown(runs, rumorValue((experiments[0].settings.aggregate ?? 'minimum') as Aggregate));
   const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
+  const stalled = experiments.flatMap(({ runs, settings }) =>
+    num_rounds ? runs.filter((run) => hasStalled(run, settings)) : [],
+  );
   const split = experiments
     .filter(({ timedKind }) => timedKind?.views)
     .flatMap((experiment) => experiment.runs.map((run) => readEnding(experiment, run)))
     .filter(({ isSplit, isInFault }) => isSplit && !isInFault).length;
-  const middle = num_rounds ? median(runs.map(roundsOf)) : Number.NaN;
+  const middle = num_rounds ? median(listRounds(experiments)) : Number.NaN;
   return {
     estimates,
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
     ...(cutOff > 0 && { cutOff }),
+    ...(stalled.length > 0 && {
+      stalled: { runs: stalled.length, cutOff: stalled.filter((run) => run.cut_off).length },
+    }),
     meanRounds: num_rounds?.mean ?? null,
     interval: num_rounds?.interval ?? null,
     medianRounds: Number.isFinite(middle) ? middle : null,
@@ -309,9 +322,9 @@ export function deliveredShare({ estimates }: Pick<RunsSummary, 'estimates'>): n
   return estimates.delivered?.value ?? 1;
 }
 
-/** Returns a run's rounds, or Infinity if it stopped at the round limit. */
-export function roundsOf(run: SummarizedRun): number {
-  return outcomeIn(run, OUTCOME.num_rounds) ?? Number.POSITIVE_INFINITY;
+/** Returns the rounds that the statistics rest on, with Infinity for a run that did not get to its end. */
+export function listRounds(experiments: readonly Experiment[]): number[] {
+  return valuesIn(experiments, defaultStatistic(OUTCOME.num_rounds));
 }
 
 /**

@@ -2,6 +2,7 @@ import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { MAX_LATENESS } from '../../../simulator/engine/events/measurements.ts';
 import { listText, rangeText } from '../../answer/format.ts';
+import { countCutOff } from '../../compare/data/ends.ts';
 import type { Estimate } from '../../compare/data/estimate.ts';
 import { kindOf } from '../../compare/data/kinds/index.ts';
 import type { TestName } from '../../compare/data/significance.ts';
@@ -217,7 +218,7 @@ function runsText({ graphs }: Comparison): string {
       ? `one ${place}`
       : `${graphs.length} ${sets.size === 1 ? `${place}s` : `combinations of ${place} and conditions`}`;
   const unconverged = rows.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
-  const cutOff = rows.reduce((sum, row) => sum + (row.cutOff ?? 0), 0);
+  const cutOff = rows.reduce((sum, row) => sum + countCutOff(row), 0);
   const why =
     cutOff === 0
       ? ''

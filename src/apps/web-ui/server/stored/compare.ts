@@ -3,10 +3,10 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   buildSamples,
   comparisonMessage,
-  roundsOf,
+  listRounds,
   type Sample,
-  summarize,
 } from '../../../../analysis/compare/index.ts';
+import { summarizeSamples } from '../../../../analysis/compare/questions/summarize.ts';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import type {
   CompareSimulationsRequest,
@@ -175,13 +175,13 @@ export function compareSimulations(loader: CandidateLoader) {
 /** Returns the response fields of a candidate in rounds that do not depend on the other candidates. */
 function toCandidateMessage(candidate: LoadedCandidate) {
   const { execution, runs, conditions } = candidate.sample;
-  const rounds = runs.map(roundsOf);
+  const rounds = listRounds([candidate.sample]);
   return {
     ...executionMessage(candidate),
     runs: runs.map(({ run }) => run),
     rounds: runs.map((run) => run.num_rounds!),
     converged: runs.map((run) => run.converged),
-    summary: summaryMessage(candidate.graph, execution, summarize(runs)),
+    summary: summaryMessage(candidate.graph, execution, summarizeSamples([candidate.sample])),
     quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],
     furtherRuns: conditions.furtherRuns,
   };

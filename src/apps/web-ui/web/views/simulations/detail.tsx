@@ -68,7 +68,7 @@ export default function Detail(props: DetailProps) {
       {total('cutOff') > 0 && (
         <p class="quiet">
           {cutOffText(total('cutOff'), total('runs'))}. These runs are included in the statistics
-          for the number of rounds.
+          for the number of rounds, unless it was the source that was cut off.
         </p>
       )}
       {measured !== '' && !isWithoutGraph && (
