@@ -72,6 +72,7 @@ function isCompleteWithFaults({ conditions, runs }: Sample): boolean {
 }
 
 function keyWithoutFaults(sample: Sample): string {
-  const { faults: _, end: __, ...fields } = sample.conditions.fields;
+  // The end and the revision of the rules follow from the faults.
+  const { faults: _, end: __, rules: ___, ...fields } = sample.conditions.fields;
   return conditionsKey({ ...sample.conditions, fields }) + combinationKey(sample);
 }

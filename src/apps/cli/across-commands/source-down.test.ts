@@ -97,6 +97,16 @@ test('neither the trials nor the table of a search count runs that cannot spread
     assert.ok(candidates[0].meanRounds > 5);
   }));
 
+test('rows with and without nodes that are down differ in nothing but the fault', () =>
+  inFolder({}, async (folder) => {
+    const flags = `${RUMOR} --source 0 --pause 0,3@1-4 --until all --seed 1`.split(' ');
+    for (const command of ['run', 'compare']) {
+      const { stdout } = await gossip(command, KARATE, ...flags, '--results', folder);
+      assert.match(stdout, 'pause');
+      assert.not.match(stdout, /\brules\b/);
+    }
+  }));
+
 test('results whose source could be down are outdated, and a new command does not take them', () =>
   inFolder({}, async (folder) => {
     const stored = (group) => join(STORED, 'format-2', `${group}-named`);

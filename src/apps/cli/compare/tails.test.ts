@@ -161,8 +161,8 @@ test('rounds that end with a wrong mean or a lost rumor are not ranked, and the 
   assert.match(unequal, /^No conclusion for push-sum: only 9.6 % .* right mean \(reached\)/);
   assert.not.match(unequal, /fastest|^ *rank/m);
   const crashes = await compared('--start source --redraw graph --crash 0,0.9@1 --explain', KARATE);
-  assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3 %/);
-  assert.match(crashes, /no ratio: only 3 % .* \(reached\)/);
+  assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3.6 %/);
+  assert.match(crashes, /no ratio: only 3.6 % .* \(reached\)/);
   assert.not.match(crashes, 'the ratio is');
   // Crashed nodes need not get the rumor.
   assert.match(

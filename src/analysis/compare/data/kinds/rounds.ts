@@ -9,6 +9,7 @@ import { findEarlyEnd, findUninformed, meanInformedShare } from '../support/earl
 import { listTuning } from '../tuning.ts';
 import { type Design, type Levels, namedLevels, type Variable } from '../variables.ts';
 import type { Kind } from './kind.ts';
+import { listRulesLevels } from './rules-levels.ts';
 
 const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
 
@@ -29,7 +30,10 @@ export const ROUNDS: Kind = {
   supportChecks: [checkEach(findEarlyEnd), findUninformed],
   completeShare: meanInformedShare,
   readLevels: (samples) => ({
-    settings: samples.map(({ algorithm, settings }) => ({ algorithm, ...settings })),
+    settings: listRulesLevels(samples).map((rules, index) => {
+      const { algorithm, settings } = samples[index];
+      return { algorithm, ...settings, ...rules };
+    }),
     parameters: samples.map(({ parameterValues }) => namedLevels(parameterValues)),
   }),
   modeOf: () => 'rounds',

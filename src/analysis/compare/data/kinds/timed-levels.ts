@@ -25,6 +25,7 @@ import {
   type Variable,
 } from '../variables.ts';
 import type { Kind } from './kind.ts';
+import { listRulesLevels } from './rules-levels.ts';
 
 /** Implements Kind.readLevels. */
 export const readLevels: Kind['readLevels'] = (samples, requestedNames) => ({
@@ -72,8 +73,8 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   const hasStagger = has('rolling_restart_stagger_ms');
   const hasItems = has('items');
-  const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
-  return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
+  const rules = listRulesLevels(samples);
+  return samples.map(({ algorithm, settings, timedKind }, index) => {
     const {
       latency,
       latency_ms,
@@ -101,8 +102,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
         'rolling_restart_at_ms' in settings && {
           rolling_restart_stagger_ms: settings.rolling_restart_stagger_ms ?? 0,
         }),
-      // Report the newest revision of the simulation rules under which these runs are still valid.
-      ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
+      ...rules[index],
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
   });
