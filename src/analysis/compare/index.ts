@@ -40,6 +40,5 @@ export { resolveBaseline } from './questions/groups.ts';
 export {
   listRounds,
   type RunsSummary,
-  summarize,
 } from './questions/summarize.ts';
 export { computeTrendLayout } from './questions/trend/trend.ts';

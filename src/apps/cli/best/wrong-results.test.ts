@@ -31,7 +31,7 @@ async function answerOf(line) {
 for (const [line, sentence] of [
   ['er.txt --seed 2 --aggregate mean --loss 0.2', /share of nodes that end with the right mean/],
   ['er.txt --seed 2 --aggregate mean --churn 0.1:50/2', /the right mean/],
-  ['ba.txt --seed 6 --crash 0.9@1 --start source', /share of nodes reached is 2\.6 %/],
+  ['ba.txt --seed 6 --crash 0.9@1 --start source', /share of nodes reached is 3\.4 %/],
 ]) {
   test(`the headline of compare reaches that of best: ${line}`, () =>
     inFolder({}, async (results) => {

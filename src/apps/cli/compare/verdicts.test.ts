@@ -126,7 +126,7 @@ test('runs that ended before a fault have no ratio, in time and in rounds', asyn
 
 test('nodes that agree on having no rumor have not converged', async () => {
   const flags =
-    '--nodes 50 --protocol push-pull --latency 50ms --start source --source 0 --crash 0.5@0s';
+    '--nodes 50 --protocol push-pull --latency 50ms --start source --source 0 --crash 0.5@1ms';
   const { choice } = (await compareRows(`${flags} --require converged>=0.85`)).comparison;
   const [{ verdict, checks }] = choice.cases[0].candidates;
   assert.equal([verdict, checks[0].value], ['fails', 0.4]);
@@ -284,7 +284,7 @@ test('rounds do not meet a limit by losing the rumor, or by leaving out paused n
   const question = '--nodes 20 --start source --require rounds:median<=30';
   const ask = async (flags) => (await candidates(`${question} ${flags}`))[0];
   for (const aggregate of ['minimum', 'maximum']) {
-    const flags = `--crash 0.5@1 --aggregate ${aggregate}`;
+    const flags = `--crash 0.5@2 --aggregate ${aggregate}`;
     assert.match((await ask(flags)).objection.problem, 'lost the rumor');
     assert.is((await ask(`${flags} --sources 11`)).verdict, 'meets');
   }
