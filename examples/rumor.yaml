@@ -20,5 +20,4 @@ spec:
   clock:
     rate: 1 # turns per round of each node, or degree
   repetitions: 30
-  redraw: run # each run starts at another node
   seed: 1

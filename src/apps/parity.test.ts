@@ -139,16 +139,12 @@ const isSameField = (name, field, expected) =>
   field === expected ||
   (name === 'resource' && (expected === null || field?.startsWith(expected)));
 
-/** A resource keeps the original's one draw for all runs. */
-const asResource = (settings) => ({ redraw: 'graph', ...settings });
-
 async function assertParity(settings, seen = {}) {
-  const ofStudy = await INTERFACES.study(settings);
+  const expected = await INTERFACES.study(settings);
   for (const [name, plan] of Object.entries(INTERFACES)) {
     if (DIFFERENCES.some(({ of, matches }) => of.includes(name) && matches(settings))) continue;
     const found = await plan(settings);
     if (found === null) continue;
-    const expected = name === 'resource' ? await INTERFACES.study(asResource(settings)) : ofStudy;
     const context = `${name} and study: ${JSON.stringify({ settings, found, expected }, null, 1)}`;
     if ('ids' in expected) assert.equal(found.ids, expected.ids, context);
     else {
@@ -203,7 +199,7 @@ test('all interfaces agree on random requests', async () => {
 test('the interfaces keep their defaults for repetitions and the seed', async () => {
   const idsOf = async (name, settings) => (await INTERFACES[name]({ nodes: 8, ...settings })).ids;
   for (const name of ['flags', 'study', 'simulate', 'compare', 'server', 'resource']) {
-    const defaults = name === 'resource' ? asResource({ repetitions: 1 }) : { repetitions: 30 };
+    const defaults = { repetitions: name === 'resource' ? 1 : 30 };
     assert.equal(await idsOf(name, { seed: 1 }), await idsOf('flags', { seed: 1, ...defaults }));
     const first = await idsOf(name, {});
     const second = await idsOf(name, {});
@@ -220,7 +216,7 @@ test('a request that is formatted as a command has the same ids', async () => {
   for (const settings of fc.sample(requests(0), { seed: 2, numRuns: 300 })) {
     const { flags, rest } = toFlags(settings);
     const needsFile = Object.keys(rest).length > 0;
-    const { ids } = await INTERFACES.server(needsFile ? asResource(settings) : settings);
+    const { ids } = await INTERFACES.server(settings);
     if (ids === undefined || DIFFERENCES[1].matches(rest)) continue;
     const found = await (needsFile
       ? planFile(toYaml([{ name: 'rest', spec: { nodes: 8, ...rest } }]), flags)

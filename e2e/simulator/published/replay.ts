@@ -99,6 +99,7 @@ function planGroup(group: Group, { source, seed, wrong }: Task): Promise<Simulat
     weightingParamA: list(group.weightingParamA),
     favor: wrong === 'favor' ? 'inside' : 'outside',
     randomInitialization: false,
+    redraw: 'graph',
     measureDecimals: 4,
     schedule: wrong === 'shuffled' ? 'shuffled' : wrong === 'delayed' ? 'synchronous' : 'ascending',
   });

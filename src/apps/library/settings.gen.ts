@@ -466,7 +466,7 @@ export interface SettingOptions {
     /** end after this number of rounds */
     readonly fixed?: number;
   };
-  /** draw random start values and sources, and the random edges of a broadcast without a graph file, again for each run, or once for all runs (default: "run"; "graph" in a Simulation resource) */
+  /** draw random start values and sources, and the random edges of a broadcast without a graph file, again for each run, or once for all runs (default: "run") */
   readonly redraw?: "graph" | "run";
   /** how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph (default: louvain) */
   readonly communities?: "louvain" | "planted";

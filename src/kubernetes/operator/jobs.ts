@@ -4,6 +4,7 @@ import {
   DEPLOYMENT_ANNOTATION,
   findQueueName,
   LABELS,
+  REDRAW_ANNOTATION,
   SEED_ANNOTATION,
   START_ANNOTATION,
 } from './names.ts';
@@ -100,6 +101,16 @@ export function readStartAnnotations(jobs: readonly Job[]): { seed?: number; sta
       return { seed: Number(seed), startTime };
   }
   return {};
+}
+
+/** Returns a Simulation's `redraw`. One that was accepted without recording it has the default of that time, `graph`. */
+export function resolveRedraw(
+  { requested, status }: ParsedSimulation,
+  [job]: readonly Job[],
+): SimulationStatus['redraw'] {
+  if (typeof requested !== 'string' && !requested.hasDefaultRedraw) return requested.spec.redraw;
+  if (job === undefined) return status.redraw ?? (status.seed === undefined ? 'run' : 'graph');
+  return job.metadata?.annotations?.[REDRAW_ANNOTATION] === 'run' ? 'run' : 'graph';
 }
 
 /** Returns the kind of pods that a Simulation's Jobs have, if it has any, as `withAcceptedKind` would. */

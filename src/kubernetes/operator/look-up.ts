@@ -5,10 +5,10 @@ import { readGraphs } from './accept/read-graphs.ts';
 import { explainJob, readTerminationMessage } from './diagnose/explain.ts';
 import { findObstacle } from './diagnose/obstacle.ts';
 import { checkUnscheduled } from './diagnose/unscheduled.ts';
-import { currentJobs, readStartedKind } from './jobs.ts';
+import { currentJobs, readStartedKind, resolveRedraw } from './jobs.ts';
 import type { Lookup, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
-import { resolveMeasurement } from './simulation.ts';
+import { defaultRedrawOf, resolveMeasurement } from './simulation.ts';
 
 /** Fetches from the cluster the information that a decision has requested. */
 export async function lookUp(
@@ -61,7 +61,8 @@ async function acceptance(
     const spec = { ...requested.spec, ...resolveMeasurement(simulation) };
     // A Simulation that has lost its status must continue with the pods that it has.
     const deployment = { deployment: readStartedKind(jobs), ...requested.deployment };
-    return await accept({ name, namespace, deployment, spec, selected, limits });
+    const redraw = defaultRedrawOf(requested, resolveRedraw(simulation, jobs));
+    return await accept({ name, namespace, deployment, spec, ...redraw, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
     // An error without a `reason` field comes from reading a Graph, so the default reason is InvalidGraph.

@@ -126,6 +126,7 @@ export const PROGRESS_PORT = 8080;
  */
 export const SEED_ANNOTATION = 'gossip.io/seed';
 export const START_ANNOTATION = 'gossip.io/start-time';
+export const REDRAW_ANNOTATION = 'gossip.io/redraw';
 export const DEPLOYMENT_ANNOTATION = 'gossip.io/deployment';
 
 /** Converts a Simulation's name to a label value. A name that is too long is truncated and suffixed with a hash. */

@@ -5,11 +5,7 @@ import type { Assignment } from '../../simulator/manifests/assignment.ts';
 import { tableFilesSchema } from '../../simulator/manifests/manifest.ts';
 import type { SimulationSpec } from '../../simulator/model/settings.ts';
 import { drawMeasurement } from '../../simulator/plan/index.ts';
-import {
-  type DeploymentSpec,
-  simulationResource,
-  splitResourceSpec,
-} from '../../simulator/requests/index.ts';
+import { simulationResource, splitResourceSpec } from '../../simulator/requests/index.ts';
 import { type Kind, type RawGraph, type RawSimulation, SIMULATION } from '../api/index.ts';
 import { ALLOW_RUN_ANNOTATION, kueueLabels, TABLE_FILES_ANNOTATION } from './names.ts';
 import { onHosts } from './objects/blueprint.ts';
@@ -34,9 +30,7 @@ export interface ParsedSimulation {
   /** The names of its tables' files, if an annotation has valid ones. */
   readonly tableFiles?: Assignment['tableFiles'];
   /** The parsed spec, or a message that explains why it is invalid. */
-  readonly requested:
-    | { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec }
-    | string;
+  readonly requested: Readonly<ReturnType<typeof splitResourceSpec>> | string;
   /**
    * The valid fields of the status. Invalid fields are dropped. They can result from manual edits or from another
    * operator version.
@@ -114,6 +108,14 @@ export function resolveMeasurement(
   if (typeof requested === 'string' || !requested.spec.live) return {};
   const given = requested.spec.measurement ?? status.measurement;
   return { measurement: given ?? drawMeasurement(new Date(Date.parse(created) || 0), uid) };
+}
+
+/** Leaves `redraw` to planning if the spec lacks it, unless the Simulation began with one draw for all runs. */
+export function defaultRedrawOf(
+  { hasDefaultRedraw }: { readonly hasDefaultRedraw?: true },
+  redraw: SimulationStatus['redraw'],
+): { hasDefaultRedraw?: true } {
+  return hasDefaultRedraw && redraw === 'run' ? { hasDefaultRedraw } : {};
 }
 
 /** Whether a Simulation's nodes run on hosts, which is the default. */

@@ -82,6 +82,12 @@ export const simulationStatus = z.strictObject({
     .describe(
       'seed of the runs: taken from the spec, or chosen at random if the spec sets no seed',
     ),
+  redraw: SETTINGS.redraw.schema
+    .unwrap()
+    .optional()
+    .describe(
+      'whether what is random is drawn for each run: taken from the spec, or the default when the Simulation was accepted',
+    ),
   measurement: SETTINGS.measurement.schema
     .optional()
     .describe(

@@ -63,6 +63,7 @@ async function accept(more: object): Promise<Omit<Assignment, 'play'>> {
     return {
       simulation: { name: 'sim', namespace: NAMESPACE, uid: '1-2-3' },
       spec,
+      ...(!('redraw' in more) && { hasDefaultRedraw: true as const }),
       timestamp: '2026-01-02-03-04-05',
       graphs: plan.graphs.map(({ source, sha256 }) => ({ name: source.name, sha256 })),
       results: 'somewhere',

@@ -17,7 +17,9 @@ import {
   sizeOfPart,
   summarizeReadGraphs,
 } from '../../simulator/plan/index.ts';
+import { withDefaultRedraw } from '../../simulator/plan/redraw.ts';
 import { withCanonicalAlgorithm } from '../../simulator/requests/algorithm-lists.ts';
+import { loadSimulation } from '../../simulator/requests/overrides.ts';
 import { csvRecords, type RunRow, runsCsvKey } from '../../simulator/results/index.ts';
 import { createMeasurer } from '../../simulator/run/measures.ts';
 import { runSimulations } from '../../simulator/run/run.ts';
@@ -167,14 +169,19 @@ async function planAssignment(
   assignment: Assignment,
   { readGraph, storage, strategies, notice }: AssignmentDependencies,
 ): Promise<SimulationPlan> {
-  const { simulation, spec } = assignment;
+  const { simulation, spec, hasDefaultRedraw } = assignment;
   const place = `Simulation ${simulation.namespace}/${simulation.name}`;
-  const given = withCanonicalAlgorithm({ name: simulation.name, spec, place }, strategies);
+  const given = withCanonicalAlgorithm(
+    { name: simulation.name, spec, place, hasDefaultRedraw },
+    strategies,
+  );
   const { simulation: source, shape } = await withNodes(given, strategies);
   const graphs = shape
     ? [generateNodesGraph(shape, spec.seed)]
     : await readAssignedGraphs(assignment, readGraph, storage);
-  const plan = await planOn(source, graphs, strategies, spec.seed);
+  const loaded = await loadSimulation(source, strategies);
+  const whole = withDefaultRedraw(source, loaded, graphs, [loaded]);
+  const plan = await planOn(whole, graphs, strategies, spec.seed);
   summarizeReadGraphs(graphs, [plan]).forEach(notice);
   for (const { warnings } of [...graphs, plan]) warnings.forEach(notice);
   return plan;

@@ -146,6 +146,7 @@ test('creates a Simulation with the fields of flags and file, but without defaul
         start: 'source',
       }),
       labels: { 'kueue.x-k8s.io/queue-name': 'lab' },
+      hasDefaultRedraw: true,
     },
     { ...WANTED, deployment: { nodesPerHost: 5 }, seed: 7 },
   );
@@ -163,7 +164,7 @@ test('creates a Simulation with the fields of flags and file, but without defaul
       nodesPerHost: 5,
     },
   });
-  const unseeded = buildSimulationResource(simulation({}), WANTED);
+  const unseeded = buildSimulationResource({ ...simulation({}), hasDefaultRedraw: true }, WANTED);
   assert.equal(unseeded.spec, { graphSelector: { matchLabels: { name: 'g' } } });
 });
 
@@ -224,6 +225,11 @@ test('creates the same adjacency list as the results', () => {
     [2, 0],
   ]);
   assert.is(toClusterGraph(source).spec.adjacencyList?.join(','), adjacencyText(source.graph));
+});
+
+test('keeps redraw: graph, which the cluster would not choose', () => {
+  const { spec } = buildSimulationResource(simulation({ redraw: 'graph' }), WANTED);
+  assert.is(spec.redraw, 'graph');
 });
 
 test.run();

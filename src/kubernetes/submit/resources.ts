@@ -4,7 +4,7 @@ import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { locateProgramFile } from '../../base/runtime/index.ts';
 import { fieldError, type GraphResource, toCompactResource } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { simulationSpec } from '../../simulator/model/settings.ts';
+import { hasRandomEdges, simulationSpec } from '../../simulator/model/settings.ts';
 import type { SimulationPlan } from '../../simulator/plan/index.ts';
 import {
   type DeploymentSpec,
@@ -81,7 +81,7 @@ interface ClusterFields {
  * resource is invalid.
  */
 export function buildSimulationResource(
-  { name, spec, labels }: SimulationSource,
+  { name, spec, labels, hasDefaultRedraw }: SimulationSource,
   { matchLabels, deployment, seed, tableFiles }: ClusterFields,
 ): RawSimulation & { readonly spec: object } {
   if (name.length > MAX_NAME_LENGTH) {
@@ -94,6 +94,8 @@ export function buildSimulationResource(
   // Never omit `repetitions` from a live Simulation, because the default for live Simulations is not the value in
   // `defaults`.
   if (spec.live) delete defaults.repetitions;
+  // The cluster would choose `run` wherever something is drawn. For edges, the other rows of a request decide too.
+  if (!hasDefaultRedraw || hasRandomEdges(spec)) delete defaults.redraw;
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>
       (field === 'graphSelector' && spec.nodes === undefined) ||

@@ -310,6 +310,7 @@ test(
     assert.equal(cluster.find(SIMULATION, 'sim').spec, {
       graphSelector: { matchLabels: { series: 'tests' } },
       repetitions: 2,
+      redraw: 'run',
     });
     const metadata = { name: 'further', namespace: 'n', labels: { series: 'tests' } };
     cluster.put(GRAPH, { metadata, spec: { adjacencyList: ['0 1', '1'] } } as RawGraph);

@@ -9,6 +9,8 @@ const assignment = z.strictObject({
   simulation: z.strictObject({ name, namespace: name, uid: z.string().max(64) }),
   /** The spec, which includes the seed. */
   spec: simulationSpec.required({ seed: true }),
+  /** Set if the runner chooses `redraw`, because that takes graphs and code which the operator does not read. */
+  hasDefaultRedraw: z.literal(true).optional(),
   /** The timestamp for the manifest: YYYY-MM-DD-HH-MM-SS. */
   timestamp: z.string().max(32),
   /**

@@ -496,7 +496,7 @@ export const SETTINGS = {
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
     help: 'draw random start values and sources, and the random edges of a broadcast without a graph file, again for each run, or once for all runs',
-    defaultText: '"run"; "graph" in a Simulation resource',
+    defaultText: '"run"',
     role: 'condition',
     flag: 'when',
     label: 'Draw at random for each',

@@ -17,6 +17,7 @@ export {
   planOn,
   type SimulationPlan,
   withMeasurement,
+  withOneDraw,
   withRepetitions,
   withSeed,
 } from './plan.ts';

@@ -375,6 +375,12 @@ export function withRepetitions(plan: SimulationPlan, repetitions: number): Simu
   return withFields(plan, { repetitions });
 }
 
+/** Returns the same simulation with one draw for all runs. */
+export function withOneDraw(plan: SimulationPlan): SimulationPlan {
+  const rules = currentRules({ ...plan, spec: { ...plan.spec, redraw: 'graph' } });
+  return withFields({ ...plan, rules, runGraphs: undefined }, { redraw: 'graph' });
+}
+
 /**
  * Returns a live simulation with a different measurement token. A simulation that is not live is returned unchanged.
  */

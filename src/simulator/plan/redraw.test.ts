@@ -62,10 +62,11 @@ for (const [settings, redraw] of DEFAULTS) {
   });
 }
 
-test('flags, studies and the library draw a start for each run', async () => {
+test('flags, studies, resources and the library draw a start for each run', async () => {
   const expected = 'On karate, default takes 5.17 (4.65 to 5.69) rounds.';
   assert.is(await headlineOf('run', KARATE, '--seed 1'), expected);
   assert.is(await headlineOf('study', '@study.yaml', '--jobs 1'), expected);
+  assert.match((await run('run', KARATE, '@resource.yaml', '--seed', '1')).stdout, expected);
   const graph = await readGraph(readFileSync(KARATE, 'utf8'), 'karate.yaml');
   const { rows } = await simulate(graph, { seed: 1 });
   const total = rows.reduce((sum, row) => sum + row.num_rounds, 0);
@@ -79,18 +80,10 @@ test('no lucky start decides a ranking or a limit', async () => {
   assert.match((await run('compare', KARATE, ...flags.split(' '))).stdout, 'fails');
 });
 
-test('a resource and --redraw graph keep one start, and the headline says so', async () => {
+test('--redraw graph keeps one start, and the headline says so', async () => {
   const expected = `On karate, default takes 4.00 (3.63 to 4.37) rounds; ${ONE_START}`;
   assert.is(await headlineOf('run', KARATE, '--seed 1 --redraw graph'), expected);
   assert.is(await headlineOf('compare', KARATE, '--seed 1 --redraw graph'), expected);
-  assert.match((await run('run', KARATE, '@resource.yaml', '--seed', '1')).stdout, expected);
-});
-
-test('a resource that ranks all algorithms draws a start for each run', async () => {
-  const flags = '--algorithm all --repetitions 5 --seed 1 --history none'.split(' ');
-  const { code, stdout } = await run('run', KARATE, '@resource.yaml', ...flags);
-  assert.is(code, 0);
-  assert.not.match(stdout, 'one random start');
 });
 
 for (const flags of [

@@ -44,8 +44,6 @@ export interface Row extends LoadedSimulation {
   readonly origin: SimulationSource;
   /** The settings that were added only so that all rows of a sweep do the same work. */
   readonly shared: SharedWork;
-  /** Whether its list of algorithms has the keyword `all`, which changes the default of `redraw`. */
-  readonly isAmongAll: boolean;
 }
 
 /** A problem that prevents a Simulation from running. */
@@ -118,7 +116,7 @@ export async function expand(
         const loaded = await attempt(problems, simulation, () =>
           loadSimulation(simulation, strategies),
         );
-        if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {}, isAmongAll });
+        if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {} });
       }
     }
     for (const same of Map.groupBy(variants, ({ origin }) => origin).values())

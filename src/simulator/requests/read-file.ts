@@ -178,8 +178,7 @@ function parseSimulation(value: unknown, file: string, locate: Locate): Simulati
     name,
     ...splitResourceSpec(parsed.data.spec),
     ...(parsed.data.spec.repetitions === undefined && { hasDefaultRepetitions: true }),
-    // The schema fills in these defaults, so only the input shows whether they were given.
-    ...(toRecord(toRecord(value).spec).redraw === undefined && { hasDefaultRedraw: true }),
+    // The schema fills in this default, so only the input shows whether it was given.
     ...(toRecord(toRecord(value).spec).schedule !== undefined && { hasGivenSchedule: true }),
     ...(labels !== undefined && { labels }),
     place: { ...locateField(file, ['spec'], locate), field: undefined },

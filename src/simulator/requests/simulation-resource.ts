@@ -31,6 +31,12 @@ const repetitions = SETTINGS.repetitions.schema
   .optional()
   .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
+/** The schema of `redraw`, without a default. Planning chooses it, once it knows whether anything is drawn. */
+const redraw = SETTINGS.redraw.schema
+  .unwrap()
+  .optional()
+  .describe(`${SETTINGS.redraw.help} (default: run)`);
+
 /**
  * Maximum length of a node table in a Simulation resource, in characters. This limit is lower than for other node
  * tables, because the spec must fit into a pod's environment variable, which is limited to 128 KiB.
@@ -58,6 +64,7 @@ export const simulationResource = z.strictObject({
     z.strictObject({
       ...simulationSpec.shape,
       repetitions,
+      redraw,
       regions,
       nodeTable,
       ...deploymentSpec.shape,
@@ -92,6 +99,7 @@ export const simulationResource = z.strictObject({
 export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec']): {
   spec: SimulationSpec;
   deployment: DeploymentSpec;
+  hasDefaultRedraw?: true;
 } {
   const isDeployment = ([field]: [string, unknown]) => Object.hasOwn(deploymentSpec.shape, field);
   const { repetitions = spec.live ? LIVE_REPETITIONS : 1 } = spec;
@@ -101,10 +109,12 @@ export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec
   const entries = Object.entries({
     ...spec,
     repetitions,
+    redraw: spec.redraw ?? 'graph',
     ...(table.data && { nodeTable: table.data }),
   });
   return {
     spec: Object.fromEntries(entries.filter((entry) => !isDeployment(entry))) as SimulationSpec,
     deployment: Object.fromEntries(entries.filter(isDeployment)),
+    ...(spec.redraw === undefined && { hasDefaultRedraw: true }),
   };
 }

@@ -78,10 +78,10 @@ test('--redraw graph keeps the graph of the first run, and the answer says so', 
     assert.match(await print(`run ${FLOOD} --redraw graph`), /one\srandom\sgraph/);
   }));
 
-test('a resource keeps one graph, unless it is told otherwise', () =>
+test('a resource draws a graph for each run, unless it is told otherwise', () =>
   inInputs(async ({ print }) => {
-    assert.match(await print('run ./flood.yaml'), /one\srandom\sgraph/);
-    assert.not.match(await print('run ./flood.yaml --redraw run'), 'one random');
+    assert.match(await print('run ./flood.yaml --redraw graph'), /one\srandom\sgraph/);
+    assert.not.match(await print('run ./flood.yaml'), 'one random');
   }));
 
 test('a complete graph is no random draw', () =>

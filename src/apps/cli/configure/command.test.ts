@@ -92,9 +92,18 @@ timedTest('stored files still give their stored results, which verify', () =>
   }),
 );
 
-test('stored resources for Kubernetes still give the stored results', () =>
+test('stored resources for Kubernetes give the stored results with redraw: graph', () =>
   inFolder({}, async (results) => {
-    await succeed('run', join(STORED, 'kubernetes.yaml'), '--on', 'memory', '--results', results);
+    await succeed(
+      'run',
+      join(STORED, 'kubernetes.yaml'),
+      '--on',
+      'memory',
+      '--redraw',
+      'graph',
+      '--results',
+      results,
+    );
     assert.equal(readRuns(results), readStoredRuns());
   }));
 

@@ -18,10 +18,10 @@ const FILES = {
     'reseeded',
     'repetitions: 5\n  redraw: run\n  algorithm: default_memory\n  seed: 2',
   ),
-  'rumor.yaml': simulationYaml('rumor', 'repetitions: 5\n  start: source'),
+  'rumor.yaml': simulationYaml('rumor', 'repetitions: 5\n  start: source\n  redraw: graph'),
   'tired.yaml': simulationYaml(
     'tired',
-    'repetitions: 5\n  start: source\n  interest: {after: blind}',
+    'repetitions: 5\n  start: source\n  interest: {after: blind}\n  redraw: graph',
   ),
 };
 const SAME_SIZE = ['small.txt', 'again.txt', 'third.txt', 'fourth.txt', 'fifth.txt'];

@@ -27,6 +27,7 @@ import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { summarizeReadGraphs } from '../../../simulator/plan/index.ts';
 import { requireOneGraph } from '../../../simulator/plan/node-services.ts';
 import { tidyRow } from '../../../simulator/record/tidy-runs.ts';
+import { hasNodeServices } from '../../../simulator/requests/deployment.ts';
 import { parseRequest, readResources } from '../../../simulator/requests/index.ts';
 import { guardedField, type RunRow, runsCsv } from '../../../simulator/results/index.ts';
 import { openStorageToWrite } from '../../../storage/index.ts';
@@ -78,7 +79,7 @@ export async function runPlanOnNodeServices(
   };
   try {
     rejectOwnClocks(nodes);
-    const code = await runFromFlags(paths, flags, (_, notice) => ({
+    const code = await runFromFlags(paths, await withNodesDraw(paths, flags), (_, notice) => ({
       idleText: 'nothing ran on the node services',
       // Ordering fails unless the nodes are those of the graph.
       refuse: (plans) => void orderByGraph(requireOneGraph(plans).source.graph, nodes),
@@ -90,6 +91,18 @@ export async function runPlanOnNodeServices(
   } finally {
     await provider.close();
   }
+}
+
+/**
+ * `gossip configure` writes `redraw: run` into the Simulation of nodes that draw for each run. Without it, their
+ * variables hold the one start of all runs.
+ */
+async function withNodesDraw(paths: readonly string[], flags: RunnerFlags): Promise<RunnerFlags> {
+  const { simulations } = await readResources(paths, pickReading(flags));
+  const hasOneStart = simulations.some(
+    ({ hasDefaultRedraw, deployment }) => hasDefaultRedraw && hasNodeServices(deployment ?? {}),
+  );
+  return hasOneStart ? { ...flags, redraw: flags.redraw ?? 'graph' } : flags;
 }
 
 /**

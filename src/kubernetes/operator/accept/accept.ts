@@ -68,6 +68,7 @@ export interface AcceptRequest {
   readonly name: string;
   readonly namespace: string;
   readonly spec: SimulationSpec;
+  readonly hasDefaultRedraw?: true;
   readonly deployment: DeploymentSpec;
   readonly selected: SelectedGraphs;
   readonly limits: Limits;
@@ -173,10 +174,10 @@ function throttlingWarnings({ spec, deployment }: AcceptRequest): string[] {
  */
 async function planSpec(
   spec: SimulationSpec,
-  { name, namespace, selected }: AcceptRequest,
+  { name, namespace, selected, hasDefaultRedraw }: AcceptRequest,
   strategies: Strategies,
 ) {
-  const simulation = { name, spec, place: 'spec' };
+  const simulation = { name, spec, place: 'spec', hasDefaultRedraw };
   const { shape } = await withNodes(simulation, strategies);
   const { graphs } = selected;
   const unlisted = shape

@@ -1,5 +1,5 @@
 import type { Acceptance } from '../accept/accept.ts';
-import { graphIndexOf, listGraphIndexes, readStartAnnotations } from '../jobs.ts';
+import { graphIndexOf, listGraphIndexes, readStartAnnotations, resolveRedraw } from '../jobs.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { resolveMeasurement } from '../simulation.ts';
 import type { SimulationStatus } from '../status.ts';
@@ -74,6 +74,7 @@ function decideAccepted(
   const changes: Partial<SimulationStatus> = {
     deployment,
     seed,
+    redraw: resolveRedraw(simulation, jobs),
     ...resolveMeasurement(simulation),
     startTime: begun.startTime ?? before.startTime ?? now.toISOString(),
     accepted: [...graphs],

@@ -11,6 +11,7 @@ import {
   MANAGER,
   nodeServicePorts,
   type PodPorts,
+  REDRAW_ANNOTATION,
   SEED_ANNOTATION,
   START_ANNOTATION,
   simulationLabel,
@@ -49,6 +50,7 @@ export interface Blueprint
   readonly kueue: Readonly<Record<string, string>>;
   readonly tableFiles?: Assignment['tableFiles'];
   readonly spec: SimulationSpec & { readonly seed: number };
+  readonly hasDefaultRedraw?: Assignment['hasDefaultRedraw'];
   readonly deployment: DeploymentSpec;
   /** All graphs, in the order in which they are run. */
   readonly graphs: readonly AcceptedGraph[];
@@ -147,7 +149,7 @@ export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
   };
 }
 
-/** Returns the metadata for a Job, including annotations with the Simulation's seed, start time and kind of pods. */
+/** Returns the metadata for a Job, including annotations with the Simulation's seed, start time, `redraw` and kind of pods. */
 export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
   const metadata = ownedMetadata(blueprint, name);
   return {
@@ -156,6 +158,7 @@ export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
     annotations: {
       [SEED_ANNOTATION]: String(blueprint.spec.seed),
       [START_ANNOTATION]: blueprint.startTime,
+      [REDRAW_ANNOTATION]: blueprint.hasDefaultRedraw ? 'run' : blueprint.spec.redraw,
       [DEPLOYMENT_ANNOTATION]: blueprint.deployment.deployment ?? 'hosts',
     },
   };

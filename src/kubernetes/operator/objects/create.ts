@@ -13,7 +13,7 @@ import { readClusterDomain } from '../../runner-pod/dns.ts';
 import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';
-import { type ParsedSimulation, resolveMeasurement } from '../simulation.ts';
+import { defaultRedrawOf, type ParsedSimulation, resolveMeasurement } from '../simulation.ts';
 import type { AcceptedStatus } from '../status.ts';
 import {
   type AcceptedGraph,
@@ -52,6 +52,7 @@ export function createBlueprint(
     kueue,
     tableFiles,
     spec: { ...spec, seed, ...resolveMeasurement(simulation) },
+    ...defaultRedrawOf(requested, status.redraw),
     deployment,
     graphs: accepted,
     graph,

@@ -76,6 +76,7 @@ export function buildAssignment(blueprint: Blueprint): Assignment {
   return {
     simulation,
     spec,
+    ...(blueprint.hasDefaultRedraw && { hasDefaultRedraw: true }),
     timestamp: formatManifestTimestamp(blueprint.startTime),
     graphs: graphs.map(({ name, sha256 = null }) => ({ name, sha256 })),
     results,

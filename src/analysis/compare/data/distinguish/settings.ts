@@ -20,7 +20,7 @@ const MAX_LISTED_LEVELS = 8;
 /** The settings that have nested fields. */
 const NESTED = [...FAULT_COLUMNS, 'interest', 'until'];
 
-/** The defaults that do not depend on the protocol. For `redraw`, the schema has only that of a resource. */
+/** The defaults that do not depend on the protocol. For `redraw`, the schema has that of a run without draws. */
 const GENERAL_DEFAULTS = { ...defaultValues(), redraw: 'run' };
 
 /** Returns the variables that differ from their default in at least one sample, and `favor` wherever it matters. */

@@ -87,24 +87,8 @@ export function createFormSettings(
     problems.push(
       createProblem('spec.nodes', "With these faults, also enter the table's number of nodes."),
     );
-  // Unlike flags, a Simulation resource would keep one draw for all runs.
-  const redraw = all.redraw === undefined && isDrawn(all, applicable) && { redraw: 'run' };
-  const yaml = hasFile ? formatFile(form, { ...toSettings(inFile), ...redraw }, nodes) : '';
+  const yaml = hasFile ? formatFile(form, toSettings(inFile), nodes) : '';
   return { settings, flags: toFlags(settings).flags, yaml, problems };
-}
-
-/** Whether the settings leave start values, sources or edges to chance. */
-function isDrawn({ start, source = 'random' }: Settings, applicable: Applicable): boolean {
-  const { protocols, fields } = applicable;
-  const drawsEdges = protocols.some(
-    ({ kind, usesAlgorithm }) => kind === 'broadcast' && !usesAlgorithm,
-  );
-  if ('peers' in fields && drawsEdges) return true;
-  const starts = [start ?? (source === 'random' ? 'random' : 'source')].flat();
-  return (
-    protocols.some(({ kind }) => kind === 'exchange') &&
-    (starts.includes('random') || (starts.includes('source') && source === 'random'))
-  );
 }
 
 /** Returns the path and the value of each field that is filled in. Throws GossipError `input` like `parseSchedule`. */
