@@ -181,9 +181,13 @@ function countRunsToTell(
   const counts = finalists
     .filter((rival) => level(rival) < level(winner))
     .map((rival) => {
-      const both = [rival, winner].map(({ plan }) => listRounds(known.get(plan)!));
-      const runs = Math.min(...both.map(({ length }) => length));
-      const means = pairedMeans(both[0].slice(0, runs), both[1].slice(0, runs));
+      const [slower, faster] = [rival, winner].map(({ plan }) => known.get(plan)!);
+      const isPair = (_: Trial, run: number) =>
+        slower[run]?.isStalled === false && faster[run]?.isStalled === false;
+      const means = pairedMeans(
+        listRounds(slower.filter(isPair)),
+        listRounds(faster.filter(isPair)),
+      );
       const gap = Math.max(PRECISION, means.numerator / means.denominator - 1);
       return runsNeeded(means, gap, bonferroniLevel(finalists.length - 1)) ?? 0;
     });
