@@ -4,7 +4,6 @@ import { isTimedRow } from '../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { countExpected, countLeftOutDeliveries, poolsRuns } from './pooled.ts';
 import type { ComparedRun } from './samples.ts';
-import type { Statistic } from './statistic.ts';
 import { hasTrait } from './traits.ts';
 
 type Outcome = Pick<Claim, 'outcome' | 'subject' | 'dimension'>;
@@ -39,7 +38,8 @@ export function countInWholeGraph({ conditions }: Experiment, share: number): nu
  */
 export function extendToWholeGraph(
   value: number,
-  statistic: Outcome & Pick<Statistic, 'kind' | 'probability' | 'lessIsBetter'>,
+  statistic: Outcome &
+    Pick<Claim, 'kind'> & { probability: number | null; lessIsBetter: boolean | null },
   run: ComparedRun,
   experiment: Experiment,
   milestone?: number,
