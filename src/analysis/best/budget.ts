@@ -29,7 +29,7 @@ const MAX_GROWTH = 3;
 /** The first stage of a race is always run. Its earlier rounds may cost this many budgets. */
 const MAX_OVERRUN = 10;
 /** The range of the number of new runs of each finalist. */
-export const NEW_RUNS = { min: 10, usual: 200, max: 2000 };
+export const NEW_RUNS = { min: 10, usual: 200, max: 1000 };
 
 /** Adds up costs. */
 export const sum = (values: readonly number[]): number =>

@@ -171,7 +171,7 @@ test('a search keeps the limits of nodes and runs', () =>
     const { code, text } = await refused(best.startSearch(onOffices()));
     assert.is(code, Code.ResourceExhausted);
     assert.match(text, 'the graph offices has 48 nodes: at most 40');
-    assert.match(text, 'simulations of up to 200 runs: at most 100');
+    assert.match(text, 'simulations of up to 1000 runs: at most 100');
   }));
 
 test('a check says what was read, and refuses what gossip best refuses', () =>
