@@ -39,11 +39,11 @@ test('does not blame the start if runs vary, or have their own starts', async ()
   assert.not.match(text, SHARED);
 });
 
-test('claims no test between rows that are both all alike', async () => {
+test('of rows that are both all alike, the faster leads in these runs', async () => {
   const flags = '--algorithm timetable,overdue_betweenness --start source --redraw graph';
   assert.match((await summarizeRows(flags, KARATE)).text, 'timetable is fastest in these runs');
   const { text } = await compareRows(flags, KARATE);
-  assert.match(text, 'runs that are all alike allow no test');
+  assert.match(text, 'timetable is fastest in these runs');
   assert.not.match(text, 'significant');
 });
 

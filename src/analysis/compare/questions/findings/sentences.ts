@@ -255,14 +255,10 @@ function describeLead(
   if (neededRuns === Infinity) return `${each} in these runs${facts}`;
   if (neededRuns > 0)
     return `${each} in these runs${facts}, but a significance test needs at least ${neededRuns} runs`;
-  const isUntested = standings.some(hasAlikeRivals);
-  if (names.length === 1 && isUntested) return `${each} in these runs${facts}`;
+  if (names.length === 1 && standings.some(hasAlikeRivals)) return `${each} in these runs${facts}`;
   if (names.length === 1)
     return `${each}${facts}${lead.isTieElsewhere ? ', with no significant difference elsewhere' : ''}`;
-  const doubt = isUntested
-    ? 'but runs that are all alike allow no test'
-    : 'with no significant difference';
-  const tie = names.length === ranked.length && hasTie ? `, ${doubt}` : '';
+  const tie = names.length === ranked.length && hasTie ? ', with no significant difference' : '';
   return `${among}${who} may each ${isSpeed ? 'be the fastest' : `have ${best}`}${facts}${tie}`;
 }
 
