@@ -132,7 +132,7 @@ test('shares runs with a worker of an earlier version, which only executes its o
     const around = dependencies(folder);
     const graphs = await readAssignedGraphs(assignment, around.readGraph, around.storage);
     const { spec, timestamp } = assignment;
-    const source = { name: 'sim', spec, place: 'a test' };
+    const source = { name: 'sim', spec: { ...spec, redraw: 'run' }, place: 'a test' };
     const plan = await planOn(source, graphs, around.strategies, spec.seed);
     const { signal, notice, storage } = around;
     const earlier = runSimulations([plan], {

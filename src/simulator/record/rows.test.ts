@@ -36,7 +36,7 @@ test('a worker that is not the last one stops looking early', () =>
   inFolder({}, async (folder) => {
     const storage = createDirectoryStorage(folder);
     const assignment = {
-      ...(await accepted({ repetitions: 100 })),
+      ...(await accepted({ repetitions: 100, redraw: 'graph' })),
       play: { on: 'memory', workers: 1 } as const,
     };
     const around = dependencies(folder);

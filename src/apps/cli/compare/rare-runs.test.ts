@@ -147,7 +147,11 @@ test('an epidemic without chance has no rare runs', async () => {
 test('no higher round limit is advised on a disconnected graph', async () => {
   const flags = '--start source --max-rounds 50 --seed 5 --require rounds<=100';
   assert.match((await ask(flags, DISCONNECTED)).text, 'use --connect largest');
-  assert.is(await verdictOf(`${flags} --connect largest`, DISCONNECTED), 'meets');
+  assert.match(
+    (await ask(`${flags} --connect largest`, DISCONNECTED)).text,
+    'with the outcome "reached"',
+  );
+  assert.is(await verdictOf(`${flags},reached>=0.1 --connect largest`, DISCONNECTED), 'meets');
 });
 
 test.run();

@@ -19,6 +19,7 @@ test('the status shows each step from accepted to complete', () => {
     runs: { done: 0, total: 1 },
     results: 's3://simulations/folder-7',
     deployment: 'hosts',
+    redraw: 'graph',
   });
   assert.equal(
     conditions?.map(({ type, status, reason, message }) => [type, status, reason, message]),

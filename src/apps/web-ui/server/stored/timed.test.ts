@@ -91,7 +91,7 @@ test('opens the runs in time that releases have stored, and the predictions of t
   const seen = { simulated: 0, live: 0 };
   // This server has no custom protocols, and a rumor that is lost at once has no messages.
   for (const name of readdirSync(STORED).filter((one) =>
-    /^(time|live)-(?!own|described|.*(imports|no-items|lost-rumor))/.test(one),
+    /^(time|live)-(?!own|described|.*(imports|no-items|lost-rumor|sources-down))/.test(one),
   )) {
     const client = reader(createDirectoryStorage(join(STORED, name)));
     for (const { folder } of (await client.listSimulations({})).timed) {
