@@ -201,7 +201,12 @@ function findShortfalls(choice: Choice, chosen: Alternative): Remark[] {
       .map(({ samples }) => ({ name: title, phrase: placeText(levels, ofCases), samples })),
   );
   const [sample] = arms[0].samples;
-  const options = { tolerance: 0, per: 'node and hour', keepsDisputed: true } as const;
+  const options = {
+    tolerance: 0,
+    per: 'node and hour',
+    keepsDisputed: true,
+    countsLeftOut: true,
+  } as const;
   const failures = findFailures(arms, defaultStatistic(kindOf(sample).rankedBy), options);
   const hasReach = needsReach(choice, listCandidates(choice, [chosen]));
   const remarks = failures.flatMap((failure): Remark[] => {

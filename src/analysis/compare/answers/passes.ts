@@ -93,8 +93,9 @@ export function nameSubject(choice: Choice, some: readonly Alternative[]): strin
 /** Gives the mean reach of candidates. Empty if the answer does not need it. */
 function describeReach(choice: Choice, candidates: readonly ChoiceCandidate[]): string {
   if (!needsReach(choice, candidates)) return '';
+  const missed = { ...defaultStatistic(OUTCOME.residue), countsLeftOut: true } as const;
   const shares = candidates
-    .flatMap(({ samples }) => estimate(samples, defaultStatistic(OUTCOME.residue)).value ?? [])
+    .flatMap(({ samples }) => estimate(samples, missed).value ?? [])
     .map((residue) => 1 - residue);
   const ends = [Math.min(...shares), Math.max(...shares)].map((share) => percentText(share));
   return [...new Set(ends)].join(' to ');

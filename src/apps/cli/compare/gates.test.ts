@@ -94,4 +94,26 @@ test('a share that needs more of the component passes only if a later moment doe
   assert.is((await judge('--require t99<=100')).code, 0);
 });
 
+test('nothing else passes as if the component were the whole graph', async () => {
+  const cascade = await compare(
+    '--protocol cascade --beta 1 --require rounds<=10',
+    'two-parts.txt',
+  );
+  assert.match(cascade.stdout, 'reaches 57.1 % of the nodes');
+  const mean = '--algorithm default --aggregate mean --require mean_error:median<=0.5';
+  assert.is((await compare(mean, 'two-parts.txt')).code, 3);
+  assert.is((await compare(mean, 'triangle.txt')).code, 0);
+  const check = '--seed 1 --protocol flood --repetitions 2 --check delivery';
+  assert.is((await call('run', 'two-parts.txt', check)).code, 3);
+  assert.is((await call('run', 'triangle.txt', check)).code, 0);
+});
+
+test('runs that end before their source returns fail no limit', async () => {
+  const flags =
+    '--algorithm default --start source --source a --pause name=a@1-3 --require rounds:median<=100';
+  const { code, stdout } = await compare(flags, 'triangle.txt');
+  assert.equal([code, stdout.includes('--until all')], [3, true]);
+  assert.is((await compare(`${flags} --until all`, 'triangle.txt')).code, 0);
+});
+
 test.run();

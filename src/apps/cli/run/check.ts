@@ -2,7 +2,7 @@
 import { drawDiagram } from '../../../analysis/explain/diagram.ts';
 import { explain } from '../../../analysis/explain/explanation.ts';
 import { formatSteps } from '../../../analysis/explain/steps.ts';
-import { render } from '../../../base/errors/index.ts';
+import { msg, render, setting } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { labelOf } from '../../../graph/index.ts';
 import {
@@ -74,7 +74,7 @@ export async function checkRuns(
     tested.evidence = sumEvidence([tested.evidence, countEvidence(observation)]);
     const { violations } = checks.at(-1)!;
     if (violations.length === 0) {
-      const missing = findCheckObjection(observation);
+      const missing = findCheckObjection(observation) ?? findLeftOut(selected);
       const place = executions.size > 1 ? `in ${describeExecution(selected)}, ` : '';
       objection ??= missing && { ...missing, problem: `${place}${missing.problem}` };
       continue;
@@ -108,6 +108,17 @@ export async function checkRuns(
     objection,
   };
   return { result, print: async () => print(describeUnbroken(result)) };
+}
+
+/** A pass on one component says nothing of the nodes that were left out. */
+function findLeftOut({ plan, graph }: SelectedRun): Objection | null {
+  const count = plan.graphs[graph].connection?.leftOutNodes ?? 0;
+  if (count === 0) return null;
+  return {
+    reason: 'incomplete',
+    problem: `the runs left out ${formatCount(count, 'node')} of the disconnected graph`,
+    fix: msg`simulate all nodes with ${setting({ connect: 'none' })}, or pass one component as the graph`,
+  };
 }
 
 /** Checks the runs of one execution, and returns all checks with the last run. Only that one can have violations. */

@@ -22,7 +22,14 @@ const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('re
  */
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
   const { settings, runs } = experiment;
-  const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
+  const isTemporary =
+    !readFaults(experiment).some(isRemoval) && hasFault(experiment, 'pause', 'churn', 'crash');
+  // Runs that never waited for their source show no failure either.
+  const hasMissedSource =
+    isTemporary && claim.above !== undefined && runs.every((run) => hasLostRumor(experiment, run));
+  const isLimited =
+    (claim.below !== undefined || hasMissedSource) &&
+    ['rounds', 'messages'].includes(claim.dimension);
   if (
     !isLimited ||
     hasCustomEnd(experiment) ||
@@ -31,8 +38,7 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   )
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
-  const isPermanent = readFaults(experiment).some(isRemoval);
-  if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
+  if (partial.length > 0 && isTemporary) {
     return {
       reason: 'cut-short',
       problem: `${partial.length} of ${runs.length} runs ended while some nodes were down and did not have the value yet`,

@@ -22,9 +22,9 @@ import { hasTrait } from '../../data/traits.ts';
 import { findObjection } from '../findings/support.ts';
 import { describeExceeding } from './deadline.ts';
 import { type Judgment, testRequirement } from './hypothesis-tests.ts';
-import { checkMilestone } from './milestone.ts';
 import { assumesNoOutliers, isUpper, type Requirement } from './requirement.ts';
 import { findMissingScale } from './scale.ts';
+import { checkMeanError, checkMilestone } from './whole-graph.ts';
 
 /**
  * Tests a requirement on the runs of the given samples. The verdicts `meets` and `fails` each come from a one-sided
@@ -56,6 +56,7 @@ export function evaluateRequirement(
     checkScale(samples, requirement) ??
     checkVacuousRuns(samples, requirement, level, judgment) ??
     checkResolution(samples, requirement, level, judgment) ??
+    checkMeanError(samples, requirement) ??
     checkMilestone(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
   const isCatchUp = statistic.subject === 'holdings' && statistic.dimension === 'time';

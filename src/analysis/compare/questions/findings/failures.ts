@@ -34,6 +34,8 @@ export type FoundFailure = Failure & {
 
 /** The options of `findFailures`. */
 interface FailureOptions extends RankOptions {
+  /** See `Statistic`. */
+  readonly countsLeftOut?: true;
   /** The share of the deliveries that may be missing (default: as many as still let rows be ranked). */
   readonly tolerance?: number;
   /** The arm that the answer already names as the worst. */
@@ -57,7 +59,11 @@ export function findFailures(
     const keepsDisputed = options.keepsDisputed || hasTrait(other, 'cumulative');
     return name === statistic.name
       ? null
-      : rankRecorded(arms, other, { ...options, keepsDisputed });
+      : rankRecorded(
+          arms,
+          { ...other, countsLeftOut: options.countsLeftOut },
+          { ...options, keepsDisputed },
+        );
   }
   const excused =
     1 - Math.max(...samples.map(({ settings }) => Number(settings.until_coverage ?? 1)));
