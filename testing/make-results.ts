@@ -5,7 +5,7 @@
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, pictures-4, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
 // whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names, run-graphs, unused-table, unlimited,
-// sources-down or sources-up.
+// sources-down, sources-up or recorded-needs.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -60,6 +60,7 @@ try {
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
   else if (['underflow', 'rescaled'].includes(process.argv[4])) makeQuiet(process.argv[4]);
+  else if (process.argv[4] === 'recorded-needs') makeWithRecordedNeeds();
   else if (process.argv[4]?.startsWith('sources-')) makeWithNodesDown(process.argv[4]);
   else if (process.argv[4] === 'file-names') makeWithFileNames();
   else if (process.argv[4] === 'run-graphs') makeWithRunGraphs();
@@ -266,6 +267,12 @@ function makeWithNodesDown(group: string): void {
   simulate(`${group}-drawn`, ...rumor.split(' '));
   const flood = '--nodes 6 --protocol flood --items 2 --source 0 --crash 0.5@0s --repetitions 3';
   simulate(`time-${group}`, ...flood.split(' '));
+}
+
+function makeWithRecordedNeeds(): void {
+  const flags =
+    'friends.txt --strategies strategies --algorithm quiet_first --repetitions 3 --history none';
+  simulate('recorded-needs', ...flags.split(' '));
 }
 
 function makeRunning(): void {
