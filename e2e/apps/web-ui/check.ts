@@ -42,6 +42,7 @@ import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion, invalidQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
+import { retiredMember } from './flows/retired.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
@@ -104,6 +105,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'last pick: a node says whom it picked, and with what chance': lastPick,
   'edge widths: they follow the table of the selected node': edgeWidths,
   'nodes on hosts: the Nodes view shows the rounds of a runner': hostNodes,
+  'retired member: the graph goes on without an error': retiredMember,
   'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
   'stepping: fetch handlers, for visitors with the token': stepFetchHandlers,
   'stepping: 1,000 nodes': stepThousand,

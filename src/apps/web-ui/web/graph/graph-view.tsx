@@ -58,8 +58,9 @@ export function GraphView(props: GraphViewProps) {
   const { selected = null, flashes = null, exchange = null, flight = null, places = null } = props;
   const picks = selected === null ? null : (props.picks ?? null);
   const box = useRef<HTMLDivElement>(null);
-  // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
-  const latest = useRef(props);
+  // The latest props for each picture. A drawing outlasts its picture by a frame, and the callbacks of the next picture
+  // may not know its nodes.
+  const latest = useMemo(() => ({ current: props }), [picture]);
   latest.current = props;
   const [drawing, setDrawing] = useState<{ of: typeof picture; graph: DrawnGraph } | null>(null);
   // The drawing of the last picture outlasts one render, and may lack the nodes that the new props refer to.
