@@ -13,3 +13,4 @@ export {
   visible,
   visibleLine,
 } from './quote.ts';
+export { shortenName } from './shorten.ts';

@@ -16,15 +16,6 @@ const INDENT = 24;
 /** The width of the white outline that keeps a name legible over edges. */
 const HALO = 3;
 
-/** Shortens a name in the middle, because the names of a graph often differ only at their ends. */
-export function shortenName(name: string, maxLength: number): string {
-  const characters = [...name.normalize().replace(/[\s\p{Cc}]+/gu, ' ')];
-  if (characters.length <= maxLength) return characters.join('');
-  const head = characters.slice(0, Math.floor((maxLength - 1) / 2));
-  const tail = characters.slice(head.length + 1 - maxLength);
-  return `${head.join('')}…${tail.join('')}`;
-}
-
 /** Measures names by rendering them, because the widths of characters differ too much among scripts for an estimate. */
 export function measureNames(renderer: Renderer, names: readonly string[], size: number): Name[] {
   const height = Math.ceil(1.35 * size);

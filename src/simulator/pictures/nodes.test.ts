@@ -6,7 +6,6 @@ import { slow } from '../../base/slow.fixture.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
 import { FRAME, GRAPH_BOX } from './frame.ts';
-import { shortenName } from './names.ts';
 import { placeNodes } from './nodes.ts';
 import { toElements } from './raster/marks.ts';
 import { openRenderer } from './render.ts';
@@ -117,12 +116,6 @@ test('on graphs with communities, no node covers another or leaves the box, and 
     }
   });
   fc.assert(property, { seed: 1, numRuns: process.env.GOSSIP_RUNS === 'full' ? 300 : 15 });
-});
-
-test('a long name keeps both ends, and whole characters', () => {
-  assert.is(shortenName('gateway-replica-17', 8), 'gat…a-17');
-  assert.is(shortenName('𠀀𠀁𠀂𠀃𠀄', 4), '𠀀…𠀃𠀄');
-  assert.is(shortenName('a\r\nb', 4), 'a b');
 });
 
 test.run();

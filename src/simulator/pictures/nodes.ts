@@ -1,9 +1,10 @@
 /** The two ways to draw nodes: with names and values on small graphs, and as dots on the others. */
+import { shortenName } from '../../base/text/index.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import { type Color, hex, isLight, outlineColor } from './colors.ts';
 import { formatValue } from './film.ts';
 import { bounds, type GraphLayout, layOut } from './layout.ts';
-import { measureNames, shortenName } from './names.ts';
+import { measureNames } from './names.ts';
 import type { Shape } from './raster/marks.ts';
 import type { Renderer } from './render.ts';
 import { type Footprint, pushDiscs, pushRectangles, separate } from './separate.ts';

@@ -1,13 +1,22 @@
+import { shortenName } from '../../../base/text/index.ts';
 import { type Title, titleText } from './simulation-titles.ts';
 
 /**
- * Shows a user-supplied name. A long name is truncated, and its full text is shown as a tooltip. The name is wrapped in
- * `bdi`, so that right-to-left text does not reorder the text around it.
+ * Shows a user-supplied name. A long name wraps. Beyond `maxLength`, it is drawn shortened, but its text stays whole
+ * for screen readers and for copying. The name is wrapped in `bdi`, so that right-to-left text does not reorder the text
+ * around it.
  */
-export function Name({ text }: { text: string }) {
+export function Name({ text, maxLength = 200 }: { text: string; maxLength?: number }) {
   return (
     <bdi class="name" title={text}>
-      {text}
+      {text.length <= maxLength ? (
+        text
+      ) : (
+        <>
+          <span aria-hidden="true" data-short={shortenName(text, maxLength)} />
+          <span class="unseen">{text}</span>
+        </>
+      )}
     </bdi>
   );
 }

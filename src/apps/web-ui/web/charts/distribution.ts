@@ -1,4 +1,5 @@
 import { formatValue, PLAIN } from '../../../../analysis/answer/format.ts';
+import { shortenName } from '../../../../base/text/index.ts';
 import { formatNumber, ticks } from './axis.ts';
 import { type Dot, type Dots, type RunRounds, stackDots } from './dots.ts';
 import { csv } from './download.ts';
@@ -83,7 +84,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     const ground = top + LABEL + STACK;
     const share = each === 1 ? '' : ` (one dot: up to ${each} runs)`;
     const letters = Math.floor((width - 2 * SIDE) / CHAR_WIDTH) - share.length;
-    const name = `${shorten(row.label, letters)}${share}`;
+    const name = `${shortenName(row.label, letters)}${share}`;
     return [
       label(name, [SIDE, top + 13], palette.text, { size: 13 }),
       ...dots.map((dot) => drawDot(row, index, dot, ground - RADIUS - dot.level * apart)),

@@ -86,7 +86,7 @@ test('escapes labels', () => {
 test('truncates long labels', () => {
   const file = svgFile(picture([{ ...LINES[0], label: 'a'.repeat(5000) }]), '#fff');
   assert.not.match(file, /a{101}/);
-  assert.match(file, `${'a'.repeat(99)}…`);
+  assert.match(file, `${'a'.repeat(49)}…${'a'.repeat(50)}`);
 });
 
 test('slider keys select existing rounds', () => {

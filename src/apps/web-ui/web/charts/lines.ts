@@ -1,3 +1,4 @@
+import { shortenName } from '../../../../base/text/index.ts';
 import type { RoundFigures } from '../../replay/history-decoder.ts';
 import { formatNumber, powersOfTen, ticks } from './axis.ts';
 import { csv } from './download.ts';
@@ -181,9 +182,9 @@ function path(
   return text;
 }
 
-/** Truncates a label to `maxLength` characters. */
-export function shorten(text: string, maxLength = 100): string {
-  return text.length <= maxLength ? text : `${text.slice(0, Math.max(0, maxLength - 1))}…`;
+/** Shortens the label of a line or a row. */
+export function shorten(label: string): string {
+  return shortenName(label, 100);
 }
 
 /** Extracts one per-round statistic into an array indexed by round from 0. Rounds that were not received are null. */

@@ -1,4 +1,5 @@
 import type { Coordinates } from 'sigma/types';
+import { shortenName } from '../../../../base/text/index.ts';
 import { type Color, isLight } from '../../../../simulator/pictures/colors.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
@@ -144,9 +145,7 @@ export function getFontFamily({ canvas }: CanvasRenderingContext2D): string {
 /** Maximum length of a name in a drawn graph. */
 const MAX_NAME_LENGTH = 24;
 
-/** Truncates a node's name for a drawn graph. */
+/** Shortens a name for a drawn graph or a sentence. */
 export function shortName(name: string): string {
-  return name.length <= MAX_NAME_LENGTH
-    ? name
-    : `${name.slice(0, MAX_NAME_LENGTH - 1).toWellFormed()}…`;
+  return shortenName(name, MAX_NAME_LENGTH);
 }

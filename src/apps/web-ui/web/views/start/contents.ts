@@ -1,5 +1,5 @@
 import { isCollection, LineCounter, parseAllDocuments } from 'yaml';
-import { decodeText } from '../../../../../base/text/index.ts';
+import { decodeText, shortenName } from '../../../../../base/text/index.ts';
 import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
 /**
@@ -38,14 +38,14 @@ export async function readContents(file: PreviewFile): Promise<Contents> {
   if (/\.gz$/i.test(file.name))
     return {
       ...nothing,
-      problem: `${truncateName(file.name)} is compressed, so it has no preview. The server will still validate the file.`,
+      problem: `${shortenName(file.name, 80)} is compressed, so it has no preview. The server will still validate the file.`,
     };
   const isJson = /\.json$/i.test(file.name) && file.size <= MAX_JSON_BYTES;
   if (isJson && !(await file.text()).includes('apiVersion')) return namedAfter(file.name);
   if (file.size > MAX_YAML_BYTES) {
     return {
       ...nothing,
-      problem: `${truncateName(file.name)} is too large for a preview. The server will still validate the file.`,
+      problem: `${shortenName(file.name, 80)} is too large for a preview. The server will still validate the file.`,
     };
   }
   try {
@@ -108,8 +108,4 @@ function contentsOfYaml(file: string, text: string): Contents {
 
 function asString(value: unknown): string {
   return typeof value === 'string' ? value : '';
-}
-
-function truncateName(name: string): string {
-  return name.length > 80 ? `${name.slice(0, 80)}…` : name;
 }

@@ -63,7 +63,7 @@ export function Membership({ scene, time, length, selected, onSelect, children }
               aria-current={lane.node === selected}
               onClick={() => onSelect(lane.node)}
             >
-              <Name text={scene.names[lane.node]} />
+              <Name text={scene.names[lane.node]} maxLength={8} />
               <History lane={lane} length={length} />
             </button>
           ))}
