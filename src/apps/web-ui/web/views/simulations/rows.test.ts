@@ -131,6 +131,12 @@ test('a filter finds the words below the name of a row', () => {
   assert.equal(names(filterRows(rows, 'best')), ['weak']);
 });
 
+test('a filter ignores accents', () => {
+  const rows = [row('swiss', { graphs: ['zurich'], fields: { source: 'Genève' } }), row('club')];
+  for (const filter of ['Zürich', 'source=geneve'])
+    assert.equal(names(filterRows(rows, filter)), ['swiss'], filter);
+});
+
 test.run();
 
 const ONE: Faceted = {
@@ -179,6 +185,12 @@ test('changes one field of a filter and keeps the other words', () => {
   assert.is(getFacetSelection(filter, 'schedule'), '');
   assert.is(withFacetSelection(filter, 'graph', ''), 'club strategy=default');
   assert.is(withFacetSelection('', 'graph', 'ring'), 'graph=ring');
+});
+
+test('a filter ignores accents', () => {
+  const rows = [row('swiss', { graphs: ['zurich'], fields: { source: 'Genève' } }), row('club')];
+  for (const filter of ['Zürich', 'source=geneve'])
+    assert.equal(names(filterRows(rows, filter)), ['swiss'], filter);
 });
 
 test.run();

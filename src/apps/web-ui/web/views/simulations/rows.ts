@@ -6,6 +6,7 @@ import {
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { nameTables } from '../../../../../simulator/model/table-names.ts';
 import { connectionNote } from '../../../../../simulator/networks/connection.ts';
+import { foldForSearch } from '../../../search.ts';
 import {
   displayName,
   fieldName,
@@ -65,23 +66,22 @@ export function filterRows<T extends Row>(rows: readonly T[], filter: string): r
 }
 
 /**
- * Whether each word of a filter occurs in one of the texts, ignoring case. A word of the form `field=value`, such as
- * "schedule=random", needs that value among those of the field. "seed 8" counts as such a word.
+ * Whether each word of a filter occurs in one of the texts, ignoring case and accents. A word of the form `field=value`,
+ * such as "schedule=random", needs that value among those of the field. "seed 8" counts as such a word.
  */
 export function matchesFilter(
   filter: string,
   texts: readonly string[],
   listValues: (field: string) => readonly string[],
 ): boolean {
-  const shown = texts.join(' ').toLowerCase();
-  const words = filter
-    .toLowerCase()
+  const shown = foldForSearch(texts.join(' '));
+  const words = foldForSearch(filter)
     .replace(/\bseed\s+(?=\d)/, 'seed=')
     .split(/\s+/);
   return words.every((word) => {
     const [field, ...value] = word.split('=');
     if (field === '' || value.length === 0) return shown.includes(word);
-    return listValues(field).some((text) => text.toLowerCase() === value.join('='));
+    return listValues(field).some((text) => foldForSearch(text) === value.join('='));
   });
 }
 
@@ -105,10 +105,10 @@ export function describeSearch({ search, isSearchUnfinished }: Row): string {
 
 /** Returns the graphs of a row that the filter asks for, or all of them if it asks for none in particular. */
 export function filterGraphs(row: Row, filter: string): readonly string[] {
-  const words = filter.toLowerCase().split(/\s+/);
+  const words = foldForSearch(filter).split(/\s+/);
   // A whole name comes first, because a simulation's own name often contains those of all its graphs.
   const named = row.graphs.filter((graph) =>
-    words.some((word) => word.replace(/^graph=/, '') === graph.toLowerCase()),
+    words.some((word) => word.replace(/^graph=/, '') === foldForSearch(graph)),
   );
   if (named.length > 0) return named;
   const matching = row.graphs.filter(

@@ -1,5 +1,5 @@
 import type { RefObject } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useId, useMemo, useState } from 'preact/hooks';
 import { findNodes } from './nodes.ts';
 
 export interface NodeSearchProps {
@@ -18,7 +18,7 @@ export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
   const [typed, setTyped] = useState('');
   const [missed, setMissed] = useState(false);
   const list = useId();
-  const found = findNodes(names, typed, MAX_SUGGESTIONS);
+  const found = useMemo(() => findNodes(names, typed, MAX_SUGGESTIONS), [names, typed]);
   const find = (text: string) => {
     const [node] = findNodes(names, text, 1);
     setMissed(node === undefined && text.trim() !== '');

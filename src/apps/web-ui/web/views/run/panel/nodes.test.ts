@@ -103,4 +103,9 @@ test('returns one CSV record per node', () => {
   assert.is(text, 'node,value\na,0.1\n"b, ""c""",1e+21\n');
 });
 
+test('finds names without their accents, and tells names apart that differ only in them', () => {
+  assert.equal(findNodes(['Bern', 'Zürich-7'], 'zurich-7', 9), [1]);
+  assert.equal(findNodes(['Zurich', 'Zürich'], 'Zürich', 9), [1, 0]);
+});
+
 test.run();

@@ -1,22 +1,25 @@
 import type { Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatWeight } from '../../../../../../node/state.ts';
+import { foldForSearch } from '../../../../search.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 
-/** Searches nodes by name, ignoring case. Exact matches come first, then prefix matches, then substring matches. */
+/**
+ * Searches nodes by name, ignoring case and accents. The name as it was typed comes first, then other whole names, then
+ * prefix matches, then substring matches.
+ */
 export function findNodes(names: readonly string[], typed: string, limit: number): number[] {
-  const wanted = typed.trim().toLowerCase();
+  const text = typed.trim();
+  const wanted = foldForSearch(text);
   if (wanted === '') return [];
-  const exactMatches: number[] = [];
-  const prefixMatches: number[] = [];
-  const substringMatches: number[] = [];
-  for (let node = 0; node < names.length; node++) {
-    const name = names[node].toLowerCase();
-    if (name === wanted) exactMatches.push(node);
-    else if (prefixMatches.length < limit && name.startsWith(wanted)) prefixMatches.push(node);
-    else if (substringMatches.length < limit && name.includes(wanted)) substringMatches.push(node);
+  const ranks: number[][] = [[], [], [], []];
+  for (const [node, name] of names.entries()) {
+    const folded = foldForSearch(name);
+    if (!folded.includes(wanted)) continue;
+    const rank = [name === text, folded === wanted, folded.startsWith(wanted), true].indexOf(true);
+    if (ranks[rank].length < limit) ranks[rank].push(node);
   }
-  return [...exactMatches, ...prefixMatches, ...substringMatches].slice(0, limit);
+  return ranks.flat().slice(0, limit);
 }
 
 /** A neighbor of a node, with the exchanges between the two so far. */
