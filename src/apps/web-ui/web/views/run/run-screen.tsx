@@ -137,6 +137,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
               state={stateOf(track.shown.paint, selected)}
               faults={describeNodeStatus(track.shown.paint.affected, selected)}
               position={track.position}
+              isAtOnce={isAtOnce(simulation?.schedule)}
               known={known}
               onRound={(round) => moments.go({ round, exchange: null })}
               onSelect={select}

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../../base/text/index.ts';
@@ -13,7 +14,9 @@ import { valuesOfNode } from '../stage/shown-values.ts';
 import { describeLoss } from '../words.ts';
 import { Draw, Neighbors, NodeSection, TurnWeights } from './node-section.tsx';
 import {
+  describeRumorExchange,
   describeValueChange,
+  findPartnerValues,
   findRumorChanges,
   type NeighborRow,
   neighborRows,
@@ -33,6 +36,8 @@ interface NodePanelProps {
   readonly faults: string;
   readonly position: Position;
   readonly known: LoadedHistory;
+  /** Whether all exchanges of a round take effect at its end. */
+  readonly isAtOnce: boolean;
   readonly onRound: (round: number) => void;
   readonly onSelect: (node: number | null) => void;
   /** The result of the latest node search. Passing a new object moves the focus to this panel. */
@@ -96,7 +101,15 @@ export function NodePanel(props: NodePanelProps) {
       {error !== undefined && <p class="quiet">Details are not available: {error}.</p>}
       {seen !== undefined && (
         <>
-          <LastPick rumor={rumor} history={seen} onSelect={onSelect} />
+          <LastPick history={seen} onSelect={onSelect}>
+            <Effect
+              history={seen}
+              within={latest.current.exchange}
+              place={{ folder, graph, execution, run }}
+              rumor={rumor}
+              isAtOnce={props.isAtOnce}
+            />
+          </LastPick>
           <Neighbors
             rows={neighborRows(seen)}
             {...(seen.beta === undefined ? { columns: NEIGHBOR_COLUMNS } : CONTACT_TABLE)}
@@ -167,8 +180,34 @@ const CONTACT_TABLE = {
   } satisfies typeof NEIGHBOR_COLUMNS,
 };
 
-/** Explains how a node selected its last partner. */
-function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: number | null }) {
+interface EffectProps {
+  /** It must have a choice. */
+  readonly history: GetNodeResponse;
+  /** The exchange at which the history ends, or 0 if it ends with a whole round. */
+  readonly within: number;
+  readonly place: Omit<HistoryPlace, 'exact'>;
+  readonly rumor: number | null;
+  readonly isAtOnce: boolean;
+}
+
+/** Says what the last exchange that a node initiated has changed. */
+function Effect({ history, within, place, rumor, isAtOnce }: EffectProps) {
+  const exchange = history.choice!.exchange!;
+  const { round, other } = exchange;
+  // A node's history has only its own values.
+  const { value: exchanges } = useCall('getExchanges', rumor === null ? null : { place, round });
+  if (rumor === null) return describeValueChange(exchange);
+  const done = round === history.values.length - 1 ? within : 0;
+  const partnerValues = exchanges && findPartnerValues(exchanges, [history.node, other], done);
+  return describeRumorExchange(exchange, partnerValues, rumor, isAtOnce);
+}
+
+/** Explains how a node selected its last partner. Its children say what came of that. */
+function LastPick({
+  history,
+  onSelect,
+  children,
+}: NodeHistoryProps & { children: ComponentChildren }) {
   const { choice, beta } = history;
   const exchange = choice?.exchange;
   if (choice === undefined || exchange === undefined) {
@@ -185,7 +224,7 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
         <button type="button" class="link" onClick={() => onSelect(exchange.other)}>
           <Name text={exchange.otherName} />
         </button>
-        {describeLoss(exchange.fate)}. {beta === undefined && describeValueChange(exchange, rumor)}
+        {describeLoss(exchange.fate)}. {beta === undefined && children}
       </p>
       {beta !== undefined ? (
         <>

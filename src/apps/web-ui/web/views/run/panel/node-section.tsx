@@ -43,8 +43,8 @@ export function NodeSection({ name, found, onClose, actions, children }: NodeSec
 export function Draw(props: { neighbors: number; weight: number; chance: number }) {
   return (
     <p>
-      It drew from {formatCount(props.neighbors, 'neighbor')} at random, in proportion to their
-      weights. The selected neighbor had weight {formatNumber(props.weight)}, a chance of{' '}
+      This node drew from {formatCount(props.neighbors, 'neighbor')} at random, in proportion to
+      their weights. The selected neighbor had weight {formatNumber(props.weight)}, a chance of{' '}
       <b>{percent(props.chance)}</b> in one draw.
     </p>
   );

@@ -1,11 +1,16 @@
 import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GetNodeResponseSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  GetExchangesResponseSchema,
+  GetNodeResponseSchema,
+} from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { csv } from '../../../charts/download.ts';
 import {
+  describeRumorExchange,
   describeValueChange,
   findNodes,
+  findPartnerValues,
   findRumorChanges,
   neighborRows,
   valueRecords,
@@ -34,15 +39,43 @@ test('says in words when a node learns and forgets a rumor', () => {
     'It forgets the rumor in 2',
     'It learns the rumor by 4',
   ]);
-  assert.is(
-    describeValueChange({ valueBefore: 1, valueAfter: 1 }, 0),
-    'It did not learn the rumor.',
-  );
-  assert.is(describeValueChange({ valueBefore: 1, valueAfter: 0 }, 0), 'It learned the rumor.');
-  assert.is(
-    describeValueChange({ valueBefore: 1, valueAfter: 0 }, null),
-    'Its own value went from 1 to 0.',
-  );
+});
+
+const own = (valueBefore: number, valueAfter: number) => ({
+  other: 1,
+  otherName: 'db',
+  valueBefore,
+  valueAfter,
+});
+
+test('says whose value an exchange changed', () => {
+  assert.is(describeValueChange(own(1, 0)), 'This node’s value went from 1 to 0.');
+});
+
+test('says who knew the rumor, and who learned it', () => {
+  for (const [exchange, partner, text] of [
+    [own(0, 0), [1, 0], 'This node knew the rumor, and db learned it.'],
+    [own(0, 0), [1, 1], 'This node knew the rumor, and db did not learn it.'],
+    [own(1, 0), [0, 0], 'db knew the rumor, and this node learned it.'],
+    [own(0, 0), [0, 0], 'Both knew the rumor already.'],
+    [own(1, 1), [1, 1], 'Neither knew the rumor.'],
+    [own(0, 0), undefined, 'This node knew the rumor.'],
+    [own(1, 1), undefined, 'This node did not learn the rumor.'],
+  ] as const)
+    assert.is(describeRumorExchange(exchange, partner, 0, false), text);
+  assert.match(describeRumorExchange(own(0, 0), [1, 0], 0, true), /learned it in that round\.$/);
+});
+
+test('of two exchanges with a partner in a round, finds the last that has taken place', () => {
+  const exchanges = create(GetExchangesResponseSchema, {
+    initiators: [0, 1, 0],
+    partners: [1, 0, 1],
+    partnersBefore: [1, 0, 0],
+    partnersAfter: [0, 0, 0],
+  });
+  assert.equal(findPartnerValues(exchanges, [0, 1], 2), [1, 0]);
+  assert.equal(findPartnerValues(exchanges, [0, 1], 0), [0, 0]);
+  assert.is(findPartnerValues(exchanges, [0, 2], 0), undefined);
 });
 
 const story = (weights: number[]) =>

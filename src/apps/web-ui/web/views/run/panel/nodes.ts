@@ -1,8 +1,10 @@
-import type { Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
+import type { LastExchange, Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatWeight } from '../../../../../../node/state.ts';
 import { foldForSearch } from '../../../../search.ts';
 import { formatNumber } from '../../../charts/axis.ts';
+import { shortName } from '../../../graph/names.ts';
+import type { Exchanges } from '../playback/exchanges.ts';
 
 /**
  * Searches nodes by name, ignoring case and accents. The name as it was typed comes first, then other whole names, then
@@ -104,18 +106,56 @@ export function findRumorChanges(
   });
 }
 
-/**
- * Describes how an exchange changed a node's value. `rumor` is the value of nodes that know the rumor, or null if the
- * run does not spread a rumor.
- */
-export function describeValueChange(
-  { valueBefore, valueAfter }: { valueBefore: number; valueAfter: number },
-  rumor: number | null,
-): string {
-  if (valueBefore === rumor) return 'It knew the rumor already.';
-  if (rumor !== null) return `It ${valueAfter === rumor ? 'learned' : 'did not learn'} the rumor.`;
+/** The values of an exchange that a node has initiated. */
+type OwnExchange = Pick<LastExchange, 'other' | 'otherName' | 'valueBefore' | 'valueAfter'>;
+
+/** Describes how an exchange changed the value of its initiator. */
+export function describeValueChange({ valueBefore, valueAfter }: OwnExchange): string {
   const [before, after] = [valueBefore, valueAfter].map(formatNumber);
-  return `Its own value ${before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.`;
+  return `This node’s value ${before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.`;
+}
+
+/**
+ * Returns the partner's values before and after a node's last exchange with it, or undefined if there is none.
+ *
+ * @param done how many of the round's exchanges have taken place; 0 for all
+ */
+export function findPartnerValues(
+  exchanges: Exchanges,
+  [node, partner]: readonly [number, number],
+  done: number,
+): readonly [before: number, after: number] | undefined {
+  for (let index = (done || exchanges.initiators.length) - 1; index >= 0; index--) {
+    if (exchanges.initiators[index] === node && exchanges.partners[index] === partner)
+      return [exchanges.partnersBefore[index], exchanges.partnersAfter[index]];
+  }
+  return undefined;
+}
+
+/**
+ * Says who knew the rumor before an exchange, and who learned it. Without the partner's values, it speaks only of the
+ * initiator.
+ *
+ * @param isAtOnce whether the values are those at the start and the end of the round, which other exchanges change too
+ */
+export function describeRumorExchange(
+  { otherName, valueBefore, valueAfter }: OwnExchange,
+  partnerValues: readonly [before: number, after: number] | undefined,
+  rumor: number,
+  isAtOnce: boolean,
+): string {
+  const learns = (value: number): string => (value === rumor ? 'learned' : 'did not learn');
+  const end = isAtOnce ? ' in that round.' : '.';
+  const knew = valueBefore === rumor;
+  if (partnerValues === undefined)
+    return knew ? 'This node knew the rumor.' : `This node ${learns(valueAfter)} the rumor${end}`;
+  const [before, after] = partnerValues;
+  if (knew === (before === rumor))
+    return knew ? 'Both knew the rumor already.' : 'Neither knew the rumor.';
+  const partner = shortName(otherName);
+  return knew
+    ? `This node knew the rumor, and ${partner} ${learns(after)} it${end}`
+    : `${partner} knew the rumor, and this node ${learns(valueAfter)} it${end}`;
 }
 
 /** Formats a probability as a percentage with 3 significant digits. */
