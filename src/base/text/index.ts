@@ -2,6 +2,7 @@ export { toBoolean } from './boolean.ts';
 export { countBytes, formatCount } from './count.ts';
 export { decodeText } from './decode.ts';
 export { nearest } from './nearest.ts';
+export { parseNumber, parseWholeNumber, suggestWithoutComma } from './number.ts';
 export {
   excerpt,
   quoted,

@@ -12,7 +12,7 @@ import {
 } from '../../base/errors/index.ts';
 import { isList, UNCOMPILED } from '../../base/schema/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
-import { nearest, quoted } from '../../base/text/index.ts';
+import { nearest, quoted, suggestWithoutComma } from '../../base/text/index.ts';
 import { findNumberSchema } from '../model/faults/fault-fields.ts';
 import {
   EXAMPLE_ENTRY,
@@ -147,13 +147,8 @@ function suggestNumber(
   const [, whole, rest, percent] = /^(\d{1,16})[,.]?(\d{0,16})( ?%)?$/.exec(text) ?? [];
   const number = Number(`${whole}.${rest}`);
   const share = Number(`${whole}.${rest}e-2`);
-  const hasComma = text.includes(',') && percent === undefined;
-  if (hasComma && !Number.isInteger(number) && isValid(number))
-    return `; if you mean ${number}, write it with a point`;
-  if (hasComma && /^0\d\d$/.test(rest) && isValid(Number(whole + rest)))
-    return `; if you mean ${Number(whole + rest)}, write it without a comma`;
-  const mayBePercent = percent !== undefined || (isAmount && !hasComma);
-  return mayBePercent && share < 1 && isValid(share)
+  if (text.includes(',') && percent === undefined) return suggestWithoutComma(text, isValid);
+  return (percent !== undefined || isAmount) && share < 1 && isValid(share)
     ? `; if you mean ${number} %, write ${share}`
     : '';
 }

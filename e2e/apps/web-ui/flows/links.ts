@@ -36,7 +36,7 @@ export async function comparisonLinked(stage: Stage): Promise<string[]> {
   const folders = await Promise.all(CLUBS.map((name) => folderOf(stage.results, name)));
   const query = folders.map((folder) => `with=${folder}/karate/1`).join('&');
   return inTab(stage, `${stage.url}#/compare?${query}`, async ({ page }) => {
-    await page.getByRole('spinbutton', { name: /^Run/ }).fill('3');
+    await page.getByRole('textbox', { name: /^Run/ }).fill('3');
     await page.keyboard.press('Enter');
     await page.getByText('run 3', { exact: true }).first().waitFor();
     await page.getByRole('button', { name: 'Next round' }).click();

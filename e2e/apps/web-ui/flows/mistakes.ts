@@ -53,7 +53,7 @@ async function startOffline({ page, context, complaints }: Tab): Promise<string[
 }
 
 async function missingRun({ page }: Tab): Promise<string[]> {
-  const field = page.getByRole('spinbutton', { name: /^Run/ });
+  const field = page.getByRole('textbox', { name: /^Run/ });
   await field.selectText();
   await page.keyboard.type('50\n', { delay: 100 });
   if (page.url().includes('run=5')) return [`typing run 50 of 10 opens ${page.url()}`];
@@ -61,6 +61,8 @@ async function missingRun({ page }: Tab): Promise<string[]> {
   await field.fill('10');
   await field.press('Enter');
   await page.waitForURL(/run=10/);
+  await field.press('ArrowDown');
+  await page.waitForURL(/run=9/);
   return wrong;
 }
 

@@ -22,7 +22,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await tabTo(page, page.getByRole('link', { name: /notice a crash/ }));
       await page.keyboard.press('Enter');
       const first = await answer(page, CRASH);
-      await tabTo(page, page.getByRole('spinbutton', { name: 'Nodes' }));
+      await tabTo(page, page.getByRole('textbox', { name: 'Nodes' }));
       await page.keyboard.type('5000');
       await page.getByText('Nodes: enter a whole number from 5 to 2,000.').waitFor();
       if ((await page.locator('.headline').innerText()).includes(first))
@@ -74,7 +74,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
 export function invalidQuestion(stage: Stage): Promise<string[]> {
   return inTab(stage, `${stage.url}#/ask?question=crash&nodes=30`, async (tab) => {
     const { page } = tab;
-    const nodes = page.getByRole('spinbutton', { name: 'Nodes' });
+    const nodes = page.getByRole('textbox', { name: 'Nodes' });
     const wrong: string[] = [];
     for (const text of ['5000', '']) {
       await nodes.clear();
@@ -89,7 +89,13 @@ export function invalidQuestion(stage: Stage): Promise<string[]> {
     await page.getByText('To get an answer, correct "Lost messages".').waitFor();
     if (await page.getByRole('region', { name: 'Runs' }).isVisible()) wrong.push('it has runs');
     wrong.push(...(await auditPage(tab, 'question-invalid')));
-    await page.getByRole('spinbutton', { name: 'Lost messages' }).fill('5');
+    const loss = page.getByRole('textbox', { name: 'Lost messages' });
+    await loss.clear();
+    await loss.pressSequentially('0,5');
+    await page.waitForURL(/loss=0%252C5/);
+    await page.reload();
+    await page.getByText('if you mean 0.5, write it with a point').waitFor();
+    await loss.fill('5');
     await answer(page, CRASH);
     return wrong;
   });
@@ -120,9 +126,9 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     await page.getByLabel('Protocol of the second picture').selectOption('Plumtree');
     await page.locator('.timed-stage').getByRole('heading', { name: 'Plumtree' }).waitFor();
 
-    await page.getByRole('spinbutton', { name: 'Mesh size' }).fill('8');
+    await page.getByRole('textbox', { name: 'Mesh size' }).fill('8');
     await page.getByRole('button', { name: /^Compare .* Mesh size/ }).press('Space');
-    await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
+    await page.getByRole('textbox', { name: 'Compared with' }).fill('4');
     const mesh = /^With a mesh of 4 instead of 8, items take .*up from.* a node sends .*down from/;
     const said = await effect(page, mesh);
     wrong.push(...(await differences(stage, page)), ...(await auditPage(tab, 'question-mesh')));

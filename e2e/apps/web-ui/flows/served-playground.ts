@@ -20,14 +20,14 @@ export function playgroundChoices(stage: Stage): Promise<string[]> {
   return inTab(stage, `${stage.url}playground.html#/play`, async ({ page }) => {
     const commands = page.locator('pre', { hasText: /generate grid .*--seed 7/ });
     await page.getByRole('combobox', { name: 'Network' }).selectOption('grid');
-    await page.getByRole('spinbutton').fill('7');
+    await page.getByRole('textbox').fill('7');
     await page.getByRole('link', { name: 'Hubs' }).dispatchEvent('click');
     await page.getByRole('radio').last().check();
     await page.reload();
     const isKept = await page.getByRole('radio').last().isChecked();
     await page.goBack();
     await commands.waitFor({ state: 'attached' });
-    await page.getByRole('spinbutton').fill('-1');
+    await page.getByRole('textbox').fill('-1');
     await page.getByText('Seed: enter a whole number').waitFor();
     await commands.waitFor({ state: 'detached' });
     return isKept ? [] : ['a reload forgets the choice of a lesson'];

@@ -1,4 +1,5 @@
 import { capitalized } from '../../../../analysis/answer/format.ts';
+import { parseWholeNumber } from '../../../../base/text/index.ts';
 import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
 import { BUILTIN_STRATEGIES } from '../../../../strategies/builtin-strategies.gen.ts';
 import { parseAlgorithmName } from '../../../../strategies/name.ts';
@@ -117,15 +118,11 @@ export function findProblems(texts: SandboxTexts): Partial<SandboxTexts> {
     if (!Object.hasOwn(options, text))
       problems[name] = `${capitalized(name)}: "${text}" is unknown. Select an option.`;
   }
-  if (!isWholeNumber(texts.nodes, NODES.min, NODES.max))
+  if (parseWholeNumber(texts.nodes, NODES.min, NODES.max) === undefined)
     problems.nodes = `Nodes: choose a whole number from ${NODES.min} to ${NODES.max}.`;
-  if (!isWholeNumber(texts.seed, 0, Number.MAX_SAFE_INTEGER))
+  if (parseWholeNumber(texts.seed, 0) === undefined)
     problems.seed = `Seed: enter a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`;
   return problems;
-}
-
-function isWholeNumber(text: string, min: number, max: number): boolean {
-  return /^\d+$/.test(text) && Number(text) >= min && Number(text) <= max;
 }
 
 /** Returns the experiment for choices that have no problems. */

@@ -1,4 +1,5 @@
 import { capitalized } from '../../../../analysis/answer/format.ts';
+import { NumberInput } from '../number-input.tsx';
 import { useInUrl } from '../place.ts';
 import { Select } from '../select.tsx';
 import { Figure } from './figure.tsx';
@@ -94,13 +95,12 @@ function Fields({ texts, problems, onChange }: FieldsProps) {
       {choice('against')}
       <label>
         Seed
-        <input
-          type="number"
-          min={0}
+        <NumberInput
+          isWhole
           value={texts.seed.trim()}
           aria-invalid={problems.seed !== undefined}
           // A blank stands for an emptied field, because a URL without the parameter means the default.
-          onInput={({ currentTarget }) => onChange({ seed: currentTarget.value || ' ' })}
+          onInput={(text) => onChange({ seed: text || ' ' })}
         />
         <button type="button" onClick={() => onChange({ seed: `${nextSeed}` })}>
           Another

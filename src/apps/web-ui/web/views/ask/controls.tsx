@@ -1,4 +1,5 @@
 import { useId, useState } from 'preact/hooks';
+import { NumberInput } from '../../number-input.tsx';
 import {
   findProblem,
   parseValue,
@@ -150,14 +151,11 @@ function Control({ setting, label, value, onChange }: ControlProps) {
           onChange(stops[event.currentTarget.valueAsNumber]);
         }}
       />
-      <input
+      <NumberInput
         {...described}
-        type="number"
-        min={stops[0]}
-        max={stops.at(-1)}
-        step={unit === undefined ? 1 : 'any'}
+        isWhole={unit === undefined}
         value={typed ?? `${value}`.trim()}
-        onInput={({ currentTarget: { value: text } }) => {
+        onInput={(text) => {
           setTyped(text);
           // A blank stands for an emptied field, because a URL without the parameter means the default.
           onChange(parseValue(setting, text) ?? (text || ' '));

@@ -1,4 +1,5 @@
 /** The settings that a question offers, the values that the user has chosen, and their encoding in the URL. */
+import { parseNumber, suggestWithoutComma } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 
 /** The value of a setting: a number in the setting's unit, the name of a choice, or invalid text as it was entered. */
@@ -47,7 +48,7 @@ export function parseValue(setting: Setting, text: string): Value | undefined {
   const { stops, unit } = setting;
   // Round to 3 decimal places. Any further digits would be lost when kilobytes are converted to bytes, or milliseconds
   // to microseconds.
-  const value = text.trim() === '' ? Number.NaN : Number(Number(text).toFixed(3));
+  const value = Number(parseNumber(text)?.toFixed(3));
   const isInRange = value >= stops[0] && value <= stops.at(-1)!;
   return isInRange && (unit !== undefined || Number.isInteger(value)) ? value : undefined;
 }
@@ -58,7 +59,11 @@ export function findProblem(setting: Setting, value: Value): string | undefined 
   if ('choices' in setting) return `${setting.label}: "${value}" is unknown. Select an option.`;
   const { label, stops, unit } = setting;
   const [min, max] = [stops[0], stops.at(-1)!].map((limit) => valueText(setting, limit));
-  return `${label}: enter ${unit === undefined ? 'a whole number' : 'a number'} from ${min} to ${max}.`;
+  const hint = suggestWithoutComma(
+    `${value}`.trim(),
+    (number) => parseValue(setting, `${number}`) !== undefined,
+  );
+  return `${label}: enter ${unit === undefined ? 'a whole number' : 'a number'} from ${min} to ${max}${hint}.`;
 }
 
 /** Returns the labels of the settings that apply and have an invalid value. */
@@ -74,6 +79,9 @@ export function listInvalid(settings: readonly Setting[], input: QuestionInput):
     .map(({ label }) => label);
 }
 
+/** Stands in a URL parameter for a comma within a value, so that a typed "0,5" does not compare 0 with 5. */
+const TYPED_COMMA = '%2C';
+
 /**
  * Parses URL parameters such as "nodes=500&mesh=8,4", where the comma separates two values to compare. Invalid values
  * stay as text. So do further values, since only one setting can have a second one.
@@ -86,7 +94,11 @@ export function parseQuestionInput(
   let other: QuestionInput['other'];
   for (const setting of settings) {
     const { name, phrase } = setting;
-    const texts = params.get(name)?.split(',') ?? [];
+    const texts =
+      params
+        .get(name)
+        ?.split(',')
+        .map((text) => text.replaceAll(TYPED_COMMA, ',')) ?? [];
     const [first, second] = texts.map((text) => parseValue(setting, text) ?? text);
     if (first === undefined || first === '') continue;
     const isPair = texts.length === 2 && phrase !== undefined && other === undefined;
@@ -102,7 +114,9 @@ export function toUrlParams(
   { given, other }: QuestionInput,
 ): Record<string, string | null> {
   const formatParam = (name: string) =>
-    `${given[name]}${other?.name === name ? `,${other.value}` : ''}`;
+    [given[name], ...(other?.name === name ? [other.value] : [])]
+      .map((value) => `${value}`.replaceAll(',', TYPED_COMMA))
+      .join();
   return Object.fromEntries(
     settings.map(({ name }) => [name, name in given ? formatParam(name) : null]),
   );

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { slow } from '../../../../../base/slow.fixture.ts';
 import { formatLineupCommands } from './command-lines.ts';
 import { runLineup } from './lineup.fixture.ts';
-import { listInvalid, parseQuestionInput, toUrlParams } from './question-input.ts';
+import { findProblem, listInvalid, parseQuestionInput, toUrlParams } from './question-input.ts';
 import { createLineup, QUESTIONS, type Question } from './questions.ts';
 import { runTimedRequest } from './run-timed.ts';
 
@@ -140,6 +140,14 @@ test('the runs so far are told after each run', async () => {
   const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };
   await runTimedRequest({ options }, ({ runs }) => reported.push(runs.length));
   assert.equal(reported, [1, 2, 3]);
+});
+
+test('a typed comma is refused with a hint, also after a reload', () => {
+  const typed = { given: { loss: '0,5' }, other: undefined };
+  const { loss } = toUrlParams(crash.settings, typed);
+  assert.equal(askedOf(crash, `${new URLSearchParams({ loss: loss! })}`), typed);
+  const setting = crash.settings.find(({ name }) => name === 'loss')!;
+  assert.match(findProblem(setting, '0,5')!, /; if you mean 0.5, write it with a point\.$/);
 });
 
 test.run();

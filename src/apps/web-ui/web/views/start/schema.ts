@@ -1,3 +1,4 @@
+import { parseNumber } from '../../../../../base/text/index.ts';
 import { splitValues } from '../../../../../simulator/model/notation/lists.ts';
 
 /** The parts of a JSON schema that form fields are generated from. */
@@ -93,7 +94,7 @@ export function parseValues(schema: FieldSchema, text: string): unknown[] {
       if (schema.type === 'boolean') return item === 'true';
       // A share can be given in percent.
       const isShare = (schema.maximum ?? schema.exclusiveMaximum) === 1;
-      const number = Number(isShare ? item.replace(/ ?%$/, 'e-2') : item);
-      return isNumber && Number.isFinite(number) ? number : item;
+      const number = parseNumber(isShare ? item.replace(/ ?%$/, 'e-2') : item);
+      return isNumber ? (number ?? item) : item;
     });
 }

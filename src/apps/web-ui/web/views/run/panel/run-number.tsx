@@ -1,5 +1,7 @@
 import { useId, useState } from 'preact/hooks';
+import { parseWholeNumber } from '../../../../../../base/text/index.ts';
 import { count } from '../../../format.ts';
+import { NumberInput } from '../../../number-input.tsx';
 
 interface RunNumberProps {
   readonly run: number;
@@ -8,31 +10,37 @@ interface RunNumberProps {
   readonly onChoose: (run: number) => void;
 }
 
+/** The keys that open a run, and what they add to the number in the field. */
+const STEPS: Readonly<Record<string, number>> = { Enter: 0, ArrowUp: 1, ArrowDown: -1 };
+
 /** The field for the number of a run. A number that names no run stays in the field, with a message. */
 export function RunNumber({ run, last, onChoose }: RunNumberProps) {
   const id = useId();
   const [typed, setTyped] = useState({ at: run, text: `${run}` });
   if (typed.at !== run) setTyped({ at: run, text: `${run}` });
-  const isValid = (text: string) => /^0*[1-9]\d*$/.test(text) && Number(text) <= (last ?? Infinity);
-  const isWrong = !isValid(typed.text);
-  const commit = (text: string) => isValid(text) && Number(text) !== run && onChoose(Number(text));
+  const chosen = parseWholeNumber(typed.text, 1, last);
+  const isWrong = chosen === undefined;
+  // Not at each keystroke, which would open run 5 on the way to 50.
+  function commit(step: number): void {
+    const next = chosen && Math.min(Math.max(1, chosen + step), last ?? Infinity);
+    if (next === undefined) return;
+    setTyped({ at: run, text: `${next}` });
+    if (next !== run) onChoose(next);
+  }
   return (
     <span>
-      <label>
+      <label for={`${id}-field`}>
         Run{' '}
-        <input
-          type="number"
+        <NumberInput
+          id={`${id}-field`}
+          isWhole
           class="run-number"
-          min={1}
-          max={last}
           value={typed.text}
           aria-invalid={isWrong}
           aria-describedby={id}
-          onInput={({ currentTarget }) => setTyped({ at: run, text: currentTarget.value })}
-          // preact/compat would call onChange at each keystroke, and so open run 5 on the way to 50.
-          ref={(input) => {
-            if (input !== null) input.onchange = () => commit(input.value);
-          }}
+          onInput={(text) => setTyped({ at: run, text })}
+          onBlur={() => commit(0)}
+          onKeyDown={({ key }) => Object.hasOwn(STEPS, key) && commit(STEPS[key])}
         />
         {last !== undefined && ` of ${count(last)}`}
       </label>{' '}
