@@ -84,7 +84,7 @@ const storedSearch = z.strictObject({
   id: z.string().regex(ID, 'it must be 16 hex digits'),
   timestamp: z.string().regex(/^\d{4}(-\d\d){5}$/, 'it must be YYYY-MM-DD-HH-MM-SS'),
   graph: name,
-  /** One phrase for each setting, and for the seed. */
+  /** One phrase for each setting, for the graph's size, and for the seed. */
   conditions: listOf(text),
   /** Repeats the search. */
   command,

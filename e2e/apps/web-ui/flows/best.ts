@@ -76,7 +76,9 @@ export async function bestStored(stage: Stage): Promise<string[]> {
   const flow = async (tab: Tab) => {
     const { page } = tab;
     const searches = page.getByRole('region', { name: 'Searches' }).getByRole('listitem');
-    await searches.filter({ hasText: /20 % loss.*seed 1.*On offices, .* fastest/ }).waitFor();
+    await searches
+      .filter({ hasText: /20 % loss.*\d+ nodes, \d+ edges · seed 1.*On offices, .* fastest/ })
+      .waitFor();
     await page
       .getByRole('link', { name: /^finalist of a search/ })
       .first()

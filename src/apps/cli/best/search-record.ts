@@ -2,6 +2,7 @@
  * Builds what `gossip best` and `gossip serve` store of a search. The web UI shows it, maybe on another machine, so it
  * names settings as the form does, has no paths, and brings the graph that its commands name.
  */
+
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { warnings as toWarningNotes } from '../../../analysis/answer/answer.ts';
@@ -10,6 +11,7 @@ import { CONDITIONS, type Search } from '../../../analysis/best/public.ts';
 import type { StoredSearch } from '../../../analysis/results/searches.ts';
 import { type Message, render } from '../../../base/errors/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { formatYaml } from '../../../base/text/yaml.ts';
 import { pickReading, toCompactResource } from '../../../graph/formats/index.ts';
 import { MAX_STORED_GRAPH_BYTES } from '../../../simulator/index.ts';
@@ -126,12 +128,19 @@ function withoutFolders({ paths, conditions, flags }: SearchArguments): SearchAr
   };
 }
 
-/** Returns a phrase for each fault and setting, in the same order however they were given: "10 % loss", "seed 1". */
+/**
+ * Returns a phrase for each fault and setting and for the graph's size, in the same order however they were given:
+ * "10 % loss", "seed 1".
+ */
 function describeConditions(conditions: Settings, flags: Settings, plan: SimulationPlan): string[] {
   const names = CONDITIONS.filter((name) => name !== 'faults' && name !== 'seed');
   const settings = Object.fromEntries(names.map((name) => [name, conditions[name]]));
   const phrases = Object.entries(flattenPaths({ ...settings, ...flags }))
     .filter(([, value]) => value !== undefined)
     .map(([path, value]) => `${labelOf(path).toLowerCase()}: ${value}`.toWellFormed());
-  return [...describeFaults(plan.spec.faults), ...phrases, `seed ${plan.seed}`];
+  // A file keeps its name when it changes.
+  const { graph, isComplete } = plan.graphs[0].given;
+  const edges = isComplete ? 'all edges' : formatCount(graph.neighbors.length / 2, 'edge');
+  const size = `${formatCount(graph.nodeCount, 'node')}, ${edges}`;
+  return [...describeFaults(plan.spec.faults), ...phrases, size, `seed ${plan.seed}`];
 }

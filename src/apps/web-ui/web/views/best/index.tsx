@@ -4,6 +4,7 @@ import { Name } from '../../name.tsx';
 import { type PageView, placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
 import { isOver } from '../simulations/job-state.ts';
+import { describeConditions } from '../simulations/search-rows.ts';
 import { Equivalent } from '../start/equivalent.tsx';
 import { GraphFile } from './graph-file.tsx';
 import { SearchAnswer } from './search-answer.tsx';
@@ -28,7 +29,7 @@ const Best: PageView = ({ params }) => {
         )}
         ?
       </h1>
-      {search && <p class="quiet conditions">{search.conditions.join(' · ')}</p>}
+      {search && <p class="quiet conditions">{describeConditions(search, searches!)}</p>}
       <p class="unseen" role="status">
         {search && isOver(search) && 'The search has ended.'}
       </p>

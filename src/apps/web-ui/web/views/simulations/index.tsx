@@ -1,11 +1,13 @@
 import { useMemo } from 'preact/hooks';
 import { MANY_ROWS } from '../../../../../analysis/answer/arrange.ts';
+import type { Search } from '../../../../../base/gen/gossip/v1/best_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useSearches } from '../../calls/searches.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
+import { describeState } from '../best/search-state.tsx';
 import { Answers } from './answers/answers.tsx';
 import { groupSimulations } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
@@ -13,17 +15,20 @@ import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
-import { filterGraphs, filterRows, findFacets, withRemarks } from './rows.ts';
+import { filterGraphs, findFacets, withRemarks } from './rows.ts';
+import { filterOverview } from './search-rows.ts';
 import { Searches } from './searches.tsx';
 import { MAX_SELECTED, selectOnGraphs } from './selection.ts';
 import { SimulationTable } from './table.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
 
+const NO_SEARCHES: readonly Search[] = [];
+
 /** The overview: running simulations, summaries of the latest comparisons, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
-  const searches = useSearches() ?? [];
+  const searches = useSearches() ?? NO_SEARCHES;
   const { simulations, problems, isComplete, error } = useSimulations(searches);
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
@@ -34,7 +39,10 @@ const Simulations: PageView = ({ params }) => {
     () => listed.filter(({ folder }) => !runningFolders.includes(folder)),
     [listed, runningFolders.join(' ')],
   );
-  const found = useMemo(() => filterRows(stored, filter), [stored, filter]);
+  const { rows: found, searches: foundSearches } = useMemo(
+    () => filterOverview(filter, searches, stored, describeState),
+    [searches, stored, filter],
+  );
   const groups = useMemo(() => groupSimulations(stored), [stored]);
 
   function choose(choices: readonly string[], isChosen: boolean) {
@@ -74,7 +82,7 @@ const Simulations: PageView = ({ params }) => {
       )}
       <Problems problems={problems} />
       {isLong && search}
-      <Searches searches={searches} filter={filter} />
+      <Searches found={foundSearches} all={searches} />
       {isEmpty && <Welcome />}
       {isComplete && !(isLong && filter !== '') && <Answers groups={groups} />}
       {simulations.length > 0 && (

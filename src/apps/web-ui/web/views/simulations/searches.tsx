@@ -2,24 +2,16 @@ import { useState } from 'preact/hooks';
 import type { Search } from '../../../../../base/gen/gossip/v1/best_pb.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
-import { describeState, SearchState } from '../best/search-state.tsx';
+import { SearchState } from '../best/search-state.tsx';
 import { isOver } from './job-state.ts';
-import { matchesFilter } from './rows.ts';
+import { describeConditions } from './search-rows.ts';
 
 /** Of the searches that have ended, this many are shown at first. */
 const MAX_ENDED = 5;
 
-/** Lists the searches for the fastest strategy that match the overview's filter. */
-export function Searches({ searches, filter }: { searches: readonly Search[]; filter: string }) {
+/** Lists the searches for the fastest strategy that the overview's filter has found. */
+export function Searches({ found, all }: { found: readonly Search[]; all: readonly Search[] }) {
   const [showsAll, setShowsAll] = useState(false);
-  const found = searches.filter((search) => {
-    const { graph, conditions, command } = search;
-    const title = `Fastest strategy on ${graph}`;
-    const seeds = conditions.flatMap((condition) => /^seed (\d+)$/.exec(condition)?.[1] ?? []);
-    return matchesFilter(filter, [title, ...conditions, describeState(search), command], (field) =>
-      field === 'graph' ? [graph] : field === 'seed' ? seeds : [],
-    );
-  });
   const ended = found.filter(isOver);
   const shown = [
     ...found.filter((search) => !isOver(search)),
@@ -36,7 +28,7 @@ export function Searches({ searches, filter }: { searches: readonly Search[]; fi
               <a href={placeLink('best', { search: search.id })} title={search.command}>
                 Fastest strategy on <Name text={search.graph} />
               </a>
-              <div class="quiet">{search.conditions.join(' · ')}</div>
+              <div class="quiet">{describeConditions(search, all)}</div>
             </div>
             <div class="how">
               <SearchState search={search} />
