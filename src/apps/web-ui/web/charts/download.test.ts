@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { csvRecords } from '../../../../simulator/results/csv-records.ts';
-import { csv } from './download.ts';
+import { csv, fileName } from './download.ts';
 
 test('quotes fields if necessary', () => {
   const text = csv([
@@ -28,6 +28,25 @@ test('a CSV parser returns the same fields', () => {
     }),
     { seed: 1 },
   );
+});
+
+test('the files of a long title keep their own ends', () => {
+  const title = `compare-${'Community probabilities with complex memory-'.repeat(4)}`;
+  for (const end of ['runs', 'rounds', 'ranking', 'run-1-holding']) {
+    const name = fileName(title + end);
+    assert.match(name, /^compare-[\w-]{1,72}$/);
+    assert.ok(name.endsWith(`-${end}`), name);
+    assert.is(fileName(name), name);
+  }
+});
+
+test('a file name keeps letters of any script, and nothing of a path', () => {
+  assert.equal(['node 東京', 'node Zürich', '../a\\b\u202e.exe', '?'].map(fileName), [
+    'node-東京',
+    'node-Zürich',
+    'a-b-exe',
+    'chart',
+  ]);
 });
 
 test.run();

@@ -1,3 +1,4 @@
+import { shortenName } from '../../../../base/text/index.ts';
 import { guardedField } from '../../../../simulator/results/csv-field.ts';
 
 /** Makes the browser download `content` as a file. */
@@ -16,14 +17,13 @@ export function downloadCsv(name: string, text: string): void {
   download(`${name}.csv`, new Blob([text], { type: 'text/csv' }));
 }
 
-/** Converts a title to a file name of letters, digits and hyphens. */
+/** File systems allow 255 bytes, and a letter of most scripts takes at most three. */
+const MAX_NAME_LENGTH = 80;
+
+/** Converts a title to a file name of letters, digits and hyphens. It keeps the end, which says what the file has. */
 export function fileName(text: string): string {
-  return (
-    text
-      .replace(/[^A-Za-z0-9]+/g, '-')
-      .replace(/^-|-$/g, '')
-      .slice(0, 100) || 'chart'
-  );
+  const name = text.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-').replace(/^-|-$/g, '');
+  return shortenName(name, MAX_NAME_LENGTH).replace(/-?…-?/, '-') || 'chart';
 }
 
 /** Formats records as CSV (RFC 4180, but with \n as line end). Null becomes an empty field. */

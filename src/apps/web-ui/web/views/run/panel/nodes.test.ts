@@ -131,14 +131,23 @@ test('handles weights whose sum overflows', () => {
   );
 });
 
+const PAINT = { held: Uint8Array.of(1, 0) };
+
 test('returns one CSV record per node', () => {
-  const text = csv(valueRecords(['a', 'b, "c"'], Float64Array.of(0.1, 1e21)));
+  const text = csv(valueRecords(['a', 'b, "c"'], Float64Array.of(0.1, 1e21), null, PAINT));
   assert.is(text, 'node,value\na,0.1\n"b, ""c""",1e+21\n');
 });
 
 test('finds names without their accents, and tells names apart that differ only in them', () => {
   assert.equal(findNodes(['Bern', 'Zürich-7'], 'zurich-7', 9), [1]);
   assert.equal(findNodes(['Zurich', 'Zürich'], 'Zürich', 9), [1, 0]);
+});
+
+test('the CSV of a rumor says who knows it', () => {
+  assert.is(
+    csv(valueRecords(['a', 'b'], [0, 1], 0, PAINT)),
+    'node,rumor\na,knows\nb,does not know\n',
+  );
 });
 
 test.run();

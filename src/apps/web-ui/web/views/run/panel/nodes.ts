@@ -4,6 +4,7 @@ import { formatWeight } from '../../../../../../node/state.ts';
 import { foldForSearch } from '../../../../search.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { shortName } from '../../../graph/names.ts';
+import { type Paint, stateOf, valueText } from '../../../graph/paint.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 
 /**
@@ -163,10 +164,18 @@ export function percent(share: number): string {
   return `${Number((100 * share).toPrecision(3))} %`;
 }
 
-/** Returns the values of all nodes as CSV records, with a header. */
+/**
+ * Returns the values of all nodes as CSV records, with a header. The numbers of a rumor mean nothing, so it gets the
+ * words of the table.
+ */
 export function valueRecords(
   names: readonly string[],
   values: ArrayLike<number>,
+  rumor: number | null,
+  paint: Pick<Paint, 'held' | 'active'>,
 ): (string | number)[][] {
-  return [['node', 'value'], ...names.map((name, node) => [name, values[node]])];
+  if (rumor === null)
+    return [['node', 'value'], ...names.map((name, node) => [name, values[node]])];
+  const textOf = (node: number): string => stateOf(paint, node) ?? valueText(values[node], rumor);
+  return [['node', 'rumor'], ...names.map((name, node) => [name, textOf(node)])];
 }

@@ -77,6 +77,7 @@ export function RunDetails(props: RunDetailsProps) {
   const { about, run, params, picture, places, known, place, moments, track, communities } = props;
   const { values, paint, scale, final, isMean } = track.shown;
   const { names } = picture;
+  const rumor = paint.isRumor ? final : null;
   const file = `${about.simulation?.name || place.folder} on ${picture.name}, run ${place.run}`;
   const { beginning, rounds } = known.decoder;
   return (
@@ -97,7 +98,7 @@ export function RunDetails(props: RunDetailsProps) {
             exchange: track.exchange,
             caption: [track.text, track.exchangeText].filter(Boolean).join('; '),
           })}
-          values={() => valueRecords(names, values)}
+          values={() => valueRecords(names, values, rumor, paint)}
         />
       </Share>
       {props.children}
@@ -136,7 +137,7 @@ export function RunDetails(props: RunDetailsProps) {
       <ValueTable
         names={names}
         values={values}
-        rumor={paint.isRumor ? final : null}
+        rumor={rumor}
         held={paint.held}
         active={paint.active}
         affected={paint.affected}
