@@ -28,4 +28,20 @@ test('only a graph file out.NAME gives the name NAME', () =>
     },
   ));
 
+test('an example is found outside a clone, unless the folder has a file of that name', () =>
+  inFolder({ 'examples/gnutella.yaml': graphYaml('star', ['0 1 2', '1', '2']) }, async (folder) => {
+    const before = process.cwd();
+    const run = (name: string) => gossip('run', `examples/${name}.yaml`, '--repetitions', '1');
+    process.chdir(folder);
+    try {
+      const shipped = await run('karate');
+      assert.is(shipped.code, 0, shipped.stderr);
+      assert.match(shipped.stderr, 'examples/karate.yaml is not in this folder');
+      assert.match((await run('gnutella')).stdout, 'star');
+      assert.match((await run('none')).stderr, 'examples/none.yaml: there is no such file');
+    } finally {
+      process.chdir(before);
+    }
+  }));
+
 test.run();

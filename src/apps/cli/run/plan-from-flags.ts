@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import {
   copyError,
@@ -96,7 +96,7 @@ export async function openPlanner(
   }
   const strategies = openCustomCode(flags);
   const skipped = reportSkippedCode(codeFolders(flags));
-  const resources = await readResources(paths, pickReading(flags), tableFiles);
+  const resources = await readResources(paths.map(resolveExample), pickReading(flags), tableFiles);
   const warn = withoutRepeats(notice);
   let tables: Awaited<ReturnType<typeof readTables>> | undefined;
   let isFirst = true;
@@ -127,6 +127,15 @@ export async function openPlanner(
     for (const text of skipped) warn(text);
     return planned;
   };
+}
+
+/** The web UI and the manual name examples as they are in a clone. Elsewhere, those that come with Gossip stand in. */
+function resolveExample(path: string): string {
+  if (!/^examples(\/\w[\w-]*)+\.\w+$/.test(path) || existsSync(path)) return path;
+  const shipped = locateProgramFile(path);
+  if (!existsSync(shipped)) return path;
+  notice(`${path} is not in this folder, so Gossip reads its own example ${shipped}`);
+  return shipped;
 }
 
 /** Throws the problems of a planning, and otherwise returns its simulations with their warnings spelled. */
