@@ -145,8 +145,11 @@ export function formatCommands({ graph, sides }: ExperimentChoices): string {
   const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
   const algorithms = sides.map((side) => side.options.algorithm);
   const all = { algorithm: algorithms, ...options, repetitions, seed };
+  // `gossip generate` refuses to replace another graph, so each has its own file. The fractions follow from the counts.
+  const counts = Object.values(graph.parameters).filter(Number.isInteger);
+  const file = `${[graph.family, ...counts, 'seed', graph.seed].join('-')}.yaml`;
   return [
-    `gossip generate ${graph.family} ${spellFlag({ ...graph.parameters, seed: graph.seed })} --output graph.yaml`,
-    `gossip run graph.yaml ${spellFlag(all)}`,
+    `gossip generate ${graph.family} ${spellFlag({ ...graph.parameters, seed: graph.seed })} --output ${file}`,
+    `gossip run ${file} ${spellFlag(all)}`,
   ].join('\n');
 }
