@@ -47,6 +47,7 @@ import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { playgroundChoices, servedPlayground } from './flows/served-playground.ts';
+import { serverNames } from './flows/server-names.ts';
 import { smallScreens } from './flows/small-screens.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
@@ -89,6 +90,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'busy browser: rows in sight are drawn, however late it says which are': busy,
   'leaving: a view that was left does not come back': leaving,
   'node: found by its name, it says what it has been through': node,
+  'server names: they are found without accents, and fit a laptop and a phone': serverNames,
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
   'epidemic: from the form to its answer and its three states, also in an export': epidemic,
   'running cluster: from the form to its replay, also in an export, and canceled': runningCluster,

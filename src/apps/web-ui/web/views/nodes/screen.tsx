@@ -66,8 +66,11 @@ export function Screen(props: ScreenProps) {
             </h1>
           </Stage>
         </div>
-        <Panel isOpen={panel.isOpen} onOpen={panel.setOpen}>
-          <NodeSearch names={picture.names} onFind={panel.find} field={panel.field} />
+        <Panel
+          isOpen={panel.isOpen}
+          onOpen={panel.setOpen}
+          search={<NodeSearch names={picture.names} onFind={panel.find} field={panel.field} />}
+        >
           {props.children}
           <ValueTable
             names={picture.names}

@@ -13,6 +13,7 @@ import { titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { useSettled } from '../../use-settled.ts';
 import { NodePanel } from './panel/node-panel.tsx';
+import { NodeSearch } from './panel/node-search.tsx';
 import { Panel, RunDetails } from './panel/panel.tsx';
 import { usePanel } from './panel/use-panel.ts';
 import { BesideChoice } from './panel/view-options.tsx';
@@ -99,7 +100,11 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
         )}
         {beside.error !== undefined && <p class="wrong">{beside.error}</p>}
       </div>
-      <Panel isOpen={isOpen} onOpen={setOpen}>
+      <Panel
+        isOpen={isOpen}
+        onOpen={setOpen}
+        search={<NodeSearch names={names} onFind={find} field={field} />}
+      >
         <RunDetails
           about={about}
           run={run}
@@ -117,8 +122,6 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
           sized={sized}
           change={change}
           select={select}
-          field={field}
-          onFind={find}
           beside={
             <BesideChoice
               simulation={simulation}

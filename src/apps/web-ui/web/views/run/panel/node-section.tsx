@@ -21,7 +21,10 @@ interface NodeSectionProps extends Pick<PanelState, 'found'> {
 export function NodeSection({ name, found, onClose, actions, children }: NodeSectionProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (found !== null) heading.current?.focus();
+    if (found === null) return;
+    heading.current?.focus({ preventScroll: true });
+    // Unlike the focus, this also scrolls to the heading's margin, which has the node's buttons.
+    heading.current?.scrollIntoView({ block: 'nearest' });
   }, [found]);
   return (
     <section class="node-panel" aria-labelledby="node-name">

@@ -1,4 +1,4 @@
-import type { ComponentChildren, RefObject } from 'preact';
+import type { ComponentChildren } from 'preact';
 import type {
   GetSimulationResponse,
   GraphPicture,
@@ -13,7 +13,6 @@ import type { NodeSizes, SizeMeasure } from '../stage/measures.ts';
 import type { Track } from '../stage/use-track.ts';
 import { AboutRun } from './about-run.tsx';
 import { Curve } from './curve.tsx';
-import { NodeSearch } from './node-search.tsx';
 import { valueRecords } from './nodes.ts';
 import { Downloads, Share } from './share.tsx';
 import { ValueTable } from './value-table.tsx';
@@ -22,11 +21,13 @@ import { GraphOptions } from './view-options.tsx';
 interface PanelProps {
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
+  /** The field that finds a node. A phone shows it even while the panel is collapsed. */
+  readonly search: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
 /** The side panel of a run. It can be collapsed to give the graph more space. */
-export function Panel({ isOpen, onOpen, children }: PanelProps) {
+export function Panel({ isOpen, onOpen, search, children }: PanelProps) {
   return (
     <aside class={isOpen ? 'panel' : 'panel folded'} aria-label="Details">
       <button
@@ -38,6 +39,7 @@ export function Panel({ isOpen, onOpen, children }: PanelProps) {
       >
         {isOpen ? 'Hide' : 'Details'} <span aria-hidden="true">{isOpen ? '›' : '‹'}</span>
       </button>
+      {search}
       {isOpen && <div class="panel-content">{children}</div>}
     </aside>
   );
@@ -64,8 +66,6 @@ interface RunDetailsProps {
   /** Changes parameters in the URL. */
   readonly change: (changes: Record<string, string | null>) => void;
   readonly select: (node: number | null) => void;
-  readonly onFind: (node: number) => void;
-  readonly field: RefObject<HTMLInputElement | null>;
   /** The control that selects a second run to show side by side with this run. */
   readonly beside: ComponentChildren;
   /** The details of the selected node. */
@@ -82,7 +82,6 @@ export function RunDetails(props: RunDetailsProps) {
   const { beginning, rounds } = known.decoder;
   return (
     <>
-      <NodeSearch names={names} onFind={props.onFind} field={props.field} />
       <Share link={linkWith('run', params, positionChanges(track.position))}>
         <Downloads
           name={`${file} round ${track.position.round}`}
