@@ -46,7 +46,7 @@ import { retiredMember } from './flows/retired.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
-import { playgroundChoices, servedPlayground } from './flows/served-playground.ts';
+import { lessonsOnPhone, playgroundChoices, servedPlayground } from './flows/served-playground.ts';
 import { serverNames } from './flows/server-names.ts';
 import { smallScreens } from './flows/small-screens.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
@@ -135,6 +135,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'first view: under 180 kB, from this server alone, under a strict policy': firstView,
   'served playground: it is linked both ways, and plays under the same policy': servedPlayground,
   'playground choices: Back and a reload keep them': playgroundChoices,
+  'lessons on a phone: each opens with its text, and labels keep apart': lessonsOnPhone,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,

@@ -1,5 +1,5 @@
 import { h, type SVGAttributes } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useWidth } from '../use-element.ts';
 import type { Picture, SvgShape } from './svg.ts';
 
 interface DrawingProps extends SVGAttributes<SVGSVGElement> {
@@ -9,15 +9,7 @@ interface DrawingProps extends SVGAttributes<SVGSVGElement> {
 
 /** Shows a picture that fills the available width, and draws it again when that width changes. */
 export function Drawing({ draw, ...attributes }: DrawingProps) {
-  const box = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    const measure = () => setWidth(box.current!.clientWidth);
-    const observer = new ResizeObserver(measure);
-    observer.observe(box.current!);
-    measure();
-    return () => observer.disconnect();
-  }, []);
+  const [width, box] = useWidth();
   const { height, shapes } = draw(width);
   return (
     <div class="drawing" ref={box}>

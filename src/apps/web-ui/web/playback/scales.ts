@@ -18,8 +18,8 @@ export interface Scale {
     detail: number,
   ): { offered: number[]; fitting: number };
   formatSpeed(speed: number): string;
-  /** Returns the labels of the axis. */
-  listTicks(length: number): (readonly [time: number, label: string])[];
+  /** Returns as many labels as fit on an axis of `width` pixels. */
+  listTicks(length: number, width: number): (readonly [time: number, label: string])[];
 }
 
 const ROUND_SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60];
@@ -39,7 +39,8 @@ export const ROUNDS: Scale = {
       ROUND_SPEEDS.find((speed) => length / speed <= MAX_ROUNDS_SECONDS) ?? ROUND_SPEEDS.at(-1)!,
   }),
   formatSpeed: (speed) => `${speed}/s`,
-  listTicks: (length) => ticks(0, length, 12, 1).map((round) => [round, `${round}`]),
+  listTicks: (length, width) =>
+    ticks(0, length, Math.min(12, width / 40), 1).map((round) => [round, `${round}`]),
 };
 
 const RATIOS = [1e-5, 1e-4, 1e-3, 1 / 300, 0.01, 1 / 30, 0.1, 1 / 3, 1, 3, 10, 30, 100, 1e3, 1e4];
@@ -59,7 +60,8 @@ export const TIME: Scale = {
     return { offered: RATIOS.filter((ratio) => ratio === 1 || isNear(ratio)), fitting };
   },
   formatSpeed: (ratio) => `${ratio < 1 ? `1/${Math.round(1 / ratio)}` : ratio}×`,
-  listTicks: (length) => ticks(0, length, 6).map((time) => [time, tickText(time)]),
+  listTicks: (length, width) =>
+    ticks(0, length, Math.min(6, width / 52)).map((time) => [time, tickText(time)]),
 };
 
 /** Formats a round number of milliseconds for an axis: "200 ms", "1.5 s". */

@@ -1,5 +1,6 @@
 import './timeline.css';
 import type { ComponentChildren } from 'preact';
+import { useWidth } from '../use-element.ts';
 import type { Clock } from './clock.ts';
 
 interface TimelineProps {
@@ -20,6 +21,7 @@ interface TimelineProps {
 export function Timeline(props: TimelineProps) {
   const { clock, time, text, snap = (same) => same, children, rows } = props;
   const { scale, length, isPlaying } = clock;
+  const [width, track] = useWidth();
   const place = (at: number) => `${(100 * at) / (length || 1)}%`;
   return (
     <fieldset class="timeline" style={{ '--passed': place(time) }}>
@@ -46,7 +48,7 @@ export function Timeline(props: TimelineProps) {
           </button>
         ))}
       </div>
-      <div class="track">
+      <div class="track" ref={track}>
         {children}
         <span class="playhead" />
         <input
@@ -60,7 +62,7 @@ export function Timeline(props: TimelineProps) {
           onInput={(event) => clock.goTo(snap(Number(event.currentTarget.value)))}
         />
         <div class="ticks" aria-hidden="true">
-          {scale.listTicks(length).map(([at, label]) => (
+          {scale.listTicks(length, width).map(([at, label]) => (
             <span key={at} style={{ left: place(at) }}>
               {label}
             </span>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { emptyHistory, type HistoryPlace, useHistories } from '../calls/history.ts';
 import { createCameraLink } from '../graph/camera.ts';
 import { usePicture } from '../graph/layout/use-picture.ts';
+import { useSeen } from '../use-element.ts';
 import { RunTimeline } from '../views/run/playback/run-timeline.tsx';
 import { START } from '../views/run/playback/stepping.ts';
 import { Stage } from '../views/run/stage/stage.tsx';
@@ -42,10 +43,11 @@ export function Figure({ game, communities = false }: FigureProps) {
   const pair = usePair(game.graph.names, [runs[0], runs[1]], named, move);
   const [link] = useState(createCameraLink);
   const isReady = picture !== undefined && pair.track !== null && histories[0].isWhole;
+  const [isSeen, box] = useSeen();
   useEffect(() => {
     const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (isReady && !prefersReducedMotion) pair.moments.clock.play(0);
-  }, [isReady]);
+    if (isReady && isSeen && !prefersReducedMotion) pair.moments.clock.play(0);
+  }, [isReady, isSeen]);
   const [selected, select] = useState<number | null>(null);
   const { track, beside } = pair;
   if (picture === undefined || track === null) return <p class="quiet waiting">Simulating…</p>;
@@ -58,7 +60,7 @@ export function Figure({ game, communities = false }: FigureProps) {
     communities: communities ? game.graph.communities : null,
   };
   return (
-    <div class="figure">
+    <div class="figure" ref={box}>
       <div class={beside === null ? 'stages' : 'stages two'}>
         {[track, beside].map(
           (sideTrack, side) =>

@@ -34,11 +34,14 @@ function RoundLessonView({ lesson, chosen }: { lesson: Lesson; chosen: number })
   const { game, problem, isRunning } = useExperiment(lesson.variants[chosen].choices);
   return (
     <div class="lesson">
-      <Article lesson={lesson} chosen={chosen} text={lesson.text}>
-        <p class="result" role="status" aria-busy={isRunning}>
-          {game === null ? 'Simulating…' : lesson.result(game)}
-        </p>
-        {problem !== '' && <p class="wrong">{problem}</p>}
+      <Article
+        lesson={lesson}
+        chosen={chosen}
+        text={lesson.text}
+        result={game === null ? 'Simulating…' : lesson.result(game)}
+        isBusy={isRunning}
+        problem={problem}
+      >
         {game !== null && <Rounds sides={game.sides} />}
       </Article>
       {game !== null && (
@@ -63,11 +66,14 @@ function TimedLessonView({ lesson, chosen }: { lesson: TimedLesson; chosen: numb
   const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
   return (
     <div class="lesson">
-      <Article lesson={lesson} chosen={chosen} text={text}>
-        <p class="result" role="status" aria-busy={!isOver}>
-          {effect ?? headline ?? 'Simulating…'}
-        </p>
-        {problem !== undefined && <p class="wrong">{problem}</p>}
+      <Article
+        lesson={lesson}
+        chosen={chosen}
+        text={text}
+        result={effect ?? headline ?? 'Simulating…'}
+        isBusy={!isOver}
+        problem={problem}
+      >
         <LineupCharts lineup={lineup} cells={cells} />
         <p class="quiet">
           {headline && [basis, 'Means with 95 % intervals.', ...warnings].join(' ')}
@@ -87,38 +93,50 @@ interface ArticleProps {
   readonly text: ComponentChildren;
   /** The index of the selected variant. */
   readonly chosen: number;
-  /** The results of the runs. */
+  /** The result in a sentence. */
+  readonly result: ComponentChildren;
+  readonly isBusy: boolean;
+  readonly problem: string | undefined;
+  /** The charts of the runs. */
   readonly children: ComponentChildren;
 }
 
-function Article({ lesson, text, chosen, children }: ArticleProps) {
+function Article({ lesson, text, chosen, result, isBusy, problem, children }: ArticleProps) {
   const next = LESSONS[LESSONS.indexOf(lesson) + 1];
   return (
     <article>
-      <h1>{lesson.title}</h1>
-      {text}
-      <fieldset class="variants">
-        <legend>{lesson.question}</legend>
-        {lesson.variants.map(({ label }, index) => (
-          <label key={label}>
-            <input
-              type="radio"
-              name="choice"
-              checked={index === chosen}
-              onChange={() => goTo(`#/${lesson.name}?choice=${index + 1}`, { replace: true })}
-            />
-            {label}
-          </label>
-        ))}
-      </fieldset>
-      {children}
-      <p>
-        {next === undefined ? (
-          <a href="#/play">Now try it yourself</a>
-        ) : (
-          <a href={`#/${next.name}`}>Next: {next.title}</a>
-        )}
-      </p>
+      <div>
+        <h1>{lesson.title}</h1>
+        {text}
+        <fieldset class="variants">
+          <legend>{lesson.question}</legend>
+          {lesson.variants.map(({ label }, index) => (
+            <label key={label}>
+              <input
+                type="radio"
+                name="choice"
+                checked={index === chosen}
+                onChange={() => goTo(`#/${lesson.name}?choice=${index + 1}`, { replace: true })}
+              />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+        <p class="result" role="status" aria-busy={isBusy}>
+          {result}
+        </p>
+        {problem && <p class="wrong">{problem}</p>}
+      </div>
+      <div class="after-figure">
+        {children}
+        <p>
+          {next === undefined ? (
+            <a href="#/play">Now try it yourself</a>
+          ) : (
+            <a href={`#/${next.name}`}>Next: {next.title}</a>
+          )}
+        </p>
+      </div>
     </article>
   );
 }

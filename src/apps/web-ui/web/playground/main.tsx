@@ -4,7 +4,7 @@ import '../views/run/run.css';
 import './playground.css';
 import { createRouterTransport } from '@connectrpc/connect';
 import { render } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { ClientProvider, createSimulationClient } from '../calls/client.ts';
 import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
@@ -28,6 +28,10 @@ function Playground() {
   const title = isSandbox ? 'Sandbox' : lesson.title;
   useEffect(() => {
     document.title = `${title} · gossip`;
+  }, [title]);
+  // The link to the next lesson is at the end of the page, and a browser keeps its place when only the fragment changes.
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
   }, [title]);
   const current = (is: boolean) => (is ? 'page' : undefined);
   return (

@@ -24,24 +24,28 @@ export function Sandbox({ params }: { params: URLSearchParams }) {
   return (
     <div class="lesson">
       <article>
-        <h1>Sandbox</h1>
-        <Fields
-          texts={texts}
-          problems={problems}
-          onChange={(changes) => setTexts({ ...texts, ...changes })}
-        />
-        <p class="result" role="status" aria-busy={isRunning}>
-          {choices === null && 'To get a result, correct the marked fields.'}
-          {choices !== null && (game === null ? 'Simulating…' : describeResult(game.sides))}
-        </p>
-        {problem !== '' && <p class="wrong">{problem}</p>}
-        {game !== null && <Rounds sides={game.sides} />}
-        {choices !== null && (
-          <details>
-            <summary>The same numbers in a terminal</summary>
-            <pre>{formatCommands(choices)}</pre>
-          </details>
-        )}
+        <div>
+          <h1>Sandbox</h1>
+          <Fields
+            texts={texts}
+            problems={problems}
+            onChange={(changes) => setTexts({ ...texts, ...changes })}
+          />
+          <p class="result" role="status" aria-busy={isRunning}>
+            {choices === null && 'To get a result, correct the marked fields.'}
+            {choices !== null && (game === null ? 'Simulating…' : describeResult(game.sides))}
+          </p>
+          {problem !== '' && <p class="wrong">{problem}</p>}
+        </div>
+        <div class="after-figure">
+          {game !== null && <Rounds sides={game.sides} />}
+          {choices !== null && (
+            <details>
+              <summary>The same numbers in a terminal</summary>
+              <pre>{formatCommands(choices)}</pre>
+            </details>
+          )}
+        </div>
       </article>
       {game !== null && (
         <Figure key={game.key} game={game} communities={texts.network === 'communities'} />

@@ -1,9 +1,10 @@
 import { create } from '@bufbuild/protobuf';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { RecordingSchema } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { microseconds } from '../../../../../base/schema/units.ts';
 import type { RecordingFields } from '../../../replay/time/recorder.ts';
+import { useSeen } from '../../use-element.ts';
 import { useWork } from '../../work/use-work.ts';
 import { TimedFigure } from '../time/figure.tsx';
 import type { TimedRequest } from './run-timed.ts';
@@ -37,16 +38,7 @@ export function FirstRun({
   );
   // Restart the animation when it first scrolls into view. A long answer can push the animation off the screen, where
   // it could end before the user sees it.
-  const [isSeen, setSeen] = useState(false);
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const observer = new IntersectionObserver(
-      (entries) => setSeen((was) => was || entries.some((entry) => entry.isIntersecting)),
-      { rootMargin: '0px 0px -40%' },
-    );
-    observer.observe(box.current!);
-    return () => observer.disconnect();
-  }, []);
+  const [isSeen, box] = useSeen();
   return (
     <div class="first-run" ref={box}>
       {problem !== undefined ? (

@@ -17,6 +17,7 @@ import {
 import { formatCount } from '../../../../../base/text/index.ts';
 import { Name } from '../../name.tsx';
 import { TIME } from '../../playback/scales.ts';
+import { useWidth } from '../../use-element.ts';
 import type { Scene } from './scene.ts';
 import { timeText } from './words.ts';
 
@@ -40,6 +41,7 @@ export function Membership({ scene, time, length, selected, onSelect, children }
   const { falseDeaths } = membership;
   const lanes = membership.lanes.toSorted((a, b) => a.node - b.node);
   const period = countDeadFromWarmUp(lanes) > 0 ? 'after the warm-up' : 'in this run';
+  const [width, axis] = useWidth();
   const placeAt = (at: number) => ({ left: `${toPercent(at, length)}%` });
   return (
     <div class="timed-stage">
@@ -71,8 +73,8 @@ export function Membership({ scene, time, length, selected, onSelect, children }
             <i style={placeAt(time)} />
           </div>
         </div>
-        <div class="members-axis" aria-hidden="true">
-          {TIME.listTicks(length).map(([at, label]) => (
+        <div class="members-axis" ref={axis} aria-hidden="true">
+          {TIME.listTicks(length, width).map(([at, label]) => (
             <span key={at} style={placeAt(at)}>
               {label}
             </span>

@@ -79,11 +79,13 @@ test('the path ends at the last round', () => {
   );
 });
 
-test('labels about a dozen rounds at most', () => {
-  const labeledRounds = (last: number) => ROUNDS.listTicks(last).map(([round]) => round);
+test('labels about a dozen rounds at most, and fewer on a phone', () => {
+  const labeledRounds = (last: number, width = 1000) =>
+    ROUNDS.listTicks(last, width).map(([round]) => round);
   assert.equal(labeledRounds(4), [0, 1, 2, 3, 4]);
   assert.is(labeledRounds(10_000).length, 11);
   assert.equal(labeledRounds(0), [0]);
+  assert.equal(labeledRounds(12, 190), [0, 5, 10]);
 });
 
 test.run();

@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { formatCount } from '../../../../../../base/text/index.ts';
 import type { LoadedHistory } from '../../../calls/history.ts';
 import { Curve, Timeline } from '../../../playback/timeline.tsx';
 import { computeRoundPoints, exchangePoints, toCurvePath } from './curve-points.ts';
@@ -26,14 +27,16 @@ interface RunTimelineProps {
 /** Shows the progress curves of one or two runs and lets the user select a moment. */
 export function RunTimeline({ moments: { clock, time, last }, runs, text }: RunTimelineProps) {
   return (
-    <Timeline clock={clock} time={time} text={text} snap={(to) => snapToRound(to, last)}>
+    <Timeline
+      clock={clock}
+      time={time}
+      text={text}
+      snap={(to) => snapToRound(to, last)}
+      rows={runs.length > 1 && <Legend runs={runs} />}
+    >
       {runs.map((run, index) => (
         <RunCurve key={index} run={run} last={last} isSecond={index > 0} />
       ))}
-      {runs.length > 1 &&
-        runs.map((run, index) => (
-          <EndMarker key={index} run={run} last={last} isSecond={index > 0} />
-        ))}
       <span class="unit">{runs[0]?.isMean ? 'agreement' : 'share of nodes'}</span>
     </Timeline>
   );
@@ -49,16 +52,16 @@ function RunCurve({ run, last, isSecond }: { run: TimelineRun; last: number; isS
   return <Curve line={line} isSecond={isSecond} />;
 }
 
-/** Marks the last round of a run when two runs are shown side by side. */
-function EndMarker({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
-  const end = lastKnownRound(run.known);
+/** Names the curves of two runs, with their last rounds. */
+function Legend({ runs }: Pick<RunTimelineProps, 'runs'>) {
   return (
-    <span
-      class={isSecond ? 'end second' : 'end'}
-      style={{ left: `${(100 * end) / Math.max(1, last)}%` }}
-    >
-      {run.label}: {end}
-    </span>
+    <div class="ends">
+      {runs.map(({ label, known }, index) => (
+        <span key={index} class={index > 0 ? 'end second' : 'end'}>
+          {label}: {formatCount(lastKnownRound(known), 'round')}
+        </span>
+      ))}
+    </div>
   );
 }
 
