@@ -71,7 +71,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'first answer: an edge list that is dropped leads to a ranking in three actions': firstAnswer,
   'best answer: the form finds the winner and the numbers of gossip best': bestAnswer,
   'best canceled: a search is in the overview, and stops there': bestCanceled,
-  'best stored: the overview finds the searches of gossip best, with their winners': bestStored,
+  'best stored: the overview finds the searches of gossip best, also in an export': bestStored,
   'best commands: those of a search run with the file that its page offers': bestCommands,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,

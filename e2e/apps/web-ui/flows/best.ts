@@ -1,7 +1,9 @@
 /** The question "Which strategy is fastest?" must give the answer of `gossip best`. */
+
 import { exec } from 'node:child_process';
 import { mkdtemp, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { humanizeText } from '../../../../src/apps/web-ui/web/simulation-titles.ts';
@@ -66,7 +68,7 @@ export function bestCanceled(stage: Stage): Promise<string[]> {
   });
 }
 
-/** Finds the searches of `gossip best` in the overview of a server that has never run them. */
+/** Finds the searches of `gossip best` in the overview of a server that has never run them, and of an export. */
 export async function bestStored(stage: Stage): Promise<string[]> {
   const results = await mkdtemp(join(stage.folder, 'best-'));
   const best = (...flags: string[]) =>
@@ -97,7 +99,12 @@ export async function bestStored(stage: Stage): Promise<string[]> {
     await page.getByRole('heading', { name: 'Finalists' }).waitFor();
     return [...wrong, ...(await differences(stage, page, '--loss 0.2 --seed 1'))];
   };
-  return onOwnServer(stage, '#/simulations', flow, results);
+  const file = join(stage.folder, 'searches.html');
+  await gossip('page', 'export', results, '--output', file);
+  return [
+    ...(await onOwnServer(stage, '#/simulations', flow, results)),
+    ...(await inTab(stage, pathToFileURL(file).href, flow)),
+  ];
 }
 
 /** Searches on each kind of graph, and runs the commands of its page with only the file that the page offers. */

@@ -8,6 +8,7 @@ import { exportedDocument } from './document.ts';
 const HOSTILE = '</script><script>alert(1)</script><!-- \u2028 \ud800 "\'`&quot;';
 const EXPORTED = {
   format: 1,
+  searches: [],
   server: { storage: HOSTILE },
   graphs: [{ picture: { names: [HOSTILE], [HOSTILE]: 0.1 + 0.2 }, measures: {}, whole: {} }],
   simulations: [],

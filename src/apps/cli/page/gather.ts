@@ -6,7 +6,12 @@ import {
   createRouterTransport,
   type Interceptor,
 } from '@connectrpc/connect';
+import { readSearch } from '../../../analysis/results/searches.ts';
 import { GossipError, inputError, type Message, spellError } from '../../../base/errors/index.ts';
+import {
+  GetSearchAnswerResponseSchema,
+  SearchSchema,
+} from '../../../base/gen/gossip/v1/best_pb.ts';
 import {
   ComparedSchema,
   type GetServerResponse,
@@ -22,13 +27,20 @@ import {
 import { parseManifest, timedKindOf } from '../../../simulator/manifests/index.ts';
 import type { HostConfiguration } from '../../../simulator/model/index.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { executionMessage } from '../../web-ui/server/stored/compare.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../web-ui/server/stored/index.ts';
+import {
+  listSearches,
+  toAnswerMessage,
+  toSearchMessage,
+} from '../../web-ui/server/stored/searches.ts';
 import type {
   Exported,
   ExportedCandidate,
   ExportedExecution,
   ExportedGraph,
+  ExportedSearch,
   ExportedSimulation,
 } from '../../web-ui/web/offline/exported.ts';
 import { findReplayProblem, serializeSetup } from '../../web-ui/web/offline/replay-setup.ts';
@@ -131,7 +143,30 @@ export async function gatherExportData(
     graphs,
     simulations,
     contestants: candidates,
+    searches: await gatherSearches(source.storage, folders),
   };
+}
+
+/** Returns the finished searches whose finalists are all among these folders, because their pages link to them. */
+async function gatherSearches(
+  storage: Storage,
+  folders: readonly string[],
+): Promise<ExportedSearch[]> {
+  const exported: ExportedSearch[] = [];
+  for (const search of await listSearches(storage)) {
+    if (search.answer === null || !search.folders.every((folder) => folders.includes(folder)))
+      continue;
+    const answer = create(
+      GetSearchAnswerResponseSchema,
+      toAnswerMessage(search.answer, search.folders),
+    );
+    exported.push({
+      search: toJson(SearchSchema, create(SearchSchema, toSearchMessage(search))),
+      answer: toJson(GetSearchAnswerResponseSchema, answer),
+      yaml: (await readSearch(storage, search.id))?.graphYaml?.toWellFormed() ?? '',
+    });
+  }
+  return exported;
 }
 
 /** Counts the neighbor weights of a configuration, or the measures from which a strategy that learns computes them. */
@@ -283,7 +318,12 @@ export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'
     },
     { router: { interceptors: [asConnectErrors] } },
   );
-  return { client: createClient(SimulationService, transport), prepare, loadCandidate };
+  return {
+    client: createClient(SimulationService, transport),
+    prepare,
+    loadCandidate,
+    storage: options.storage,
+  };
 }
 
 /**

@@ -1,9 +1,15 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { readSearch } from '../../../../analysis/results/searches.ts';
 import type { BestService, StartSearchRequest } from '../../../../base/gen/gossip/v1/best_pb.ts';
-import { JobState } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Storage } from '../../../../storage/index.ts';
-import { type ListedSearch, listSearches, withGraphFile } from '../stored/searches.ts';
+import {
+  describeSearch,
+  type ListedSearch,
+  listSearches,
+  toAnswerMessage,
+  toSearchMessage,
+  withGraphFile,
+} from '../stored/searches.ts';
 import { accepted, enforceSearchLimits, type JobLimits } from './admission.ts';
 import type { JobQueue } from './job-queue.ts';
 import type { Notifier } from './notifier.ts';
@@ -82,11 +88,7 @@ export function createSearchHandlers(context: SearchContext): SearchHandlers {
     },
     async getSearchAnswer({ id }) {
       const search = await readSearch(storage, id);
-      if (search?.answer) {
-        const { headline, tables, notes, ...commands } = search.answer;
-        const answer = JSON.stringify({ headline, tables, notes });
-        return { answer, folders: search.folders, ...commands };
-      }
+      if (search?.answer) return toAnswerMessage(search.answer, search.folders);
       if (search === null) findJob(id);
       throw new ConnectError(
         'this search has not finished: WatchSearches says whether it still runs',
@@ -123,20 +125,8 @@ function listMessages(queue: JobQueue, stored: readonly ListedSearch[]) {
   for (const [id, job] of jobs) if (job.isOver() && answered.has(id)) jobs.delete(id);
   const fromJobs = [...jobs.values()].map((job) => ({
     ...job.message(queue.countAhead(job)),
-    ...describe(withGraphFile(job.search.draft.record)),
+    ...describeSearch(withGraphFile(job.search.draft.record)),
     mayRestart: job.isOver(),
   }));
-  const fromStorage = stored
-    .filter(({ id }) => !jobs.has(id))
-    .map((search) => ({
-      ...describe(search),
-      state: search.answer ? JobState.FINISHED : JobState.CANCELED,
-      headline: search.answer?.headline.join(' '),
-    }));
-  return [...fromJobs, ...fromStorage];
-}
-
-function describe(search: Omit<ListedSearch, 'timestamp' | 'folders' | 'answer'>) {
-  const { id, graph, command, conditions, hasOwnFiles, graphFile } = search;
-  return { id, graph, command, conditions: [...conditions], hasOwnFiles, graphFile };
+  return [...fromJobs, ...stored.filter(({ id }) => !jobs.has(id)).map(toSearchMessage)];
 }

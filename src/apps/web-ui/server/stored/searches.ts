@@ -1,4 +1,5 @@
 import { findSearches, type StoredSearch } from '../../../../analysis/results/searches.ts';
+import { JobState } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Storage } from '../../../../storage/index.ts';
 
 /** A stored search with the name of its graph's file instead of the content, which can be large. */
@@ -21,4 +22,27 @@ export async function listSearches(
     withGraphFile(search),
   );
   return searches.sort((a, b) => b.timestamp.localeCompare(a.timestamp));
+}
+
+/** Returns the fields of the message Search that do not depend on its state. */
+export function describeSearch(search: Omit<ListedSearch, 'timestamp' | 'folders' | 'answer'>) {
+  const { id, graph, command, conditions, hasOwnFiles, graphFile } = search;
+  return { id, graph, command, conditions: [...conditions], hasOwnFiles, graphFile };
+}
+
+/** Returns the message Search for a stored search that no job works on. */
+export function toSearchMessage(search: ListedSearch) {
+  return {
+    ...describeSearch(search),
+    state: search.answer ? JobState.FINISHED : JobState.CANCELED,
+    headline: search.answer?.headline.join(' '),
+  };
+}
+
+/** Returns the message GetSearchAnswerResponse. */
+export function toAnswerMessage(
+  { headline, tables, notes, ...commands }: NonNullable<StoredSearch['answer']>,
+  folders: string[],
+) {
+  return { answer: JSON.stringify({ headline, tables, notes }), folders, ...commands };
 }

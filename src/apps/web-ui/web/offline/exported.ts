@@ -13,6 +13,18 @@ export interface Exported {
   readonly graphs: readonly ExportedGraph[];
   readonly simulations: readonly ExportedSimulation[];
   readonly contestants: readonly ExportedCandidate[];
+  /** The newest first. */
+  readonly searches: readonly ExportedSearch[];
+}
+
+/** A finished search, all of whose finalists the page has. */
+export interface ExportedSearch {
+  /** A `Search` message. */
+  readonly search: JsonValue;
+  /** A `GetSearchAnswerResponse` message. */
+  readonly answer: JsonValue;
+  /** The file that its commands name, or an empty text. */
+  readonly yaml: string;
 }
 
 /** A graph. Several simulations can share it. */

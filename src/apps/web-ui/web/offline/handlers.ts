@@ -9,6 +9,11 @@ import {
 } from '../../../../analysis/compare/output/message.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import {
+  type BestService,
+  GetSearchAnswerResponseSchema,
+  SearchSchema,
+} from '../../../../base/gen/gossip/v1/best_pb.ts';
+import {
   ComparedSchema,
   type Contestant,
   GetServerResponseSchema,
@@ -35,6 +40,33 @@ const DEFAULT_RUNS_PER_PAGE = 1000;
 
 const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
+function parseSearches({ searches }: Exported) {
+  return searches.map(({ search, answer, yaml }) => ({
+    search: fromJson(SearchSchema, search),
+    answer: fromJson(GetSearchAnswerResponseSchema, answer),
+    yaml,
+  }));
+}
+
+/** Implements the methods of BestService that read the searches of an exported page. */
+export function exportedSearchHandlers(
+  exported: Exported,
+): Partial<ServiceImpl<typeof BestService>> {
+  const searches = parseSearches(exported);
+  function findSearch(id: string) {
+    const found = searches.find(({ search }) => search.id === id);
+    if (found !== undefined) return found;
+    throw missing(`this file has no search ${id}`);
+  }
+  return {
+    async *watchSearches() {
+      yield { searches: searches.map(({ search }) => search) };
+    },
+    getSearchAnswer: ({ id }) => findSearch(id).answer,
+    getSearchGraph: ({ id }) => ({ yaml: findSearch(id).yaml }),
+  };
+}
+
 /**
  * Implements SimulationService in the browser, for the simulations in an exported page. Runs are replayed from their
  * seed, so the page can also show runs for which no results were stored. Methods that need a server are not
@@ -49,6 +81,8 @@ export function exportedHandlers(
     runs: runs.map((run) => fromJson(RunSchema, run)),
   }));
   const pictures = exported.graphs.map(({ picture }) => fromJson(GraphPictureSchema, picture));
+
+  const searches = parseSearches(exported);
 
   function findSimulation(folder: string) {
     const found = simulations.find((simulation) => simulation.folder === folder);
@@ -103,7 +137,10 @@ export function exportedHandlers(
     getServer: () => fromJson(GetServerResponseSchema, exported.server),
     listSimulations({ pageSize, pageToken }) {
       const page = paginate(simulations, pageSize || DEFAULT_SIMULATIONS_PER_PAGE, pageToken);
-      const all = page.items.map(({ told }) => told.simulation!);
+      const all = page.items.map(({ folder, told }) => ({
+        ...told.simulation!,
+        search: searches.find(({ answer }) => answer.folders.includes(folder))?.search.id ?? '',
+      }));
       const timed = all.filter(({ isTimed }) => isTimed);
       const inRounds = all.filter(({ isTimed }) => !isTimed);
       return {
