@@ -46,6 +46,7 @@ export interface Member extends Pick<Neighbors, 'failures' | 'answeredAt'> {
   lastPartner(): string;
   answer(message: unknown): SealedMessage | null;
   checkReadiness(): Promise<string | null>;
+  findReadinessProblem(): string | null;
   /**
    * Waits until its entries are meaningful, or rejects with `unavailable`. Returns nothing if they are.
    *
@@ -131,6 +132,7 @@ export function createMember(
     countBroadcasts: () => parts.broadcasts.count,
     lastPartner: partners.last,
     checkReadiness: readiness.check,
+    findReadinessProblem: readiness.findProblem,
     waitToRead: (deadline = CALL_WAIT) => readiness.waitForEntries(deadline),
     waitToWrite,
     start() {

@@ -28,6 +28,8 @@ const PAUSE_MS = 50;
 export interface Readiness {
   /** Resolves to why the member is not ready, or to null if it is. */
   check(): Promise<string | null>;
+  /** Returns the same as far as it is known, without a search. */
+  findProblem(): string | null;
   /**
    * Waits until the entries are meaningful, which they are at once in a member that was ready before its restart,
    * unless it has yet to hear of the owners of some.
@@ -135,6 +137,7 @@ export function createReadiness(
     return isDue ? search() : undefined;
   }
 
+  const findProblem = (): string | null => identity.conflict() ?? problem;
   const mayAnswer = () =>
     identity.wasReady() &&
     identity.conflict() === null &&
@@ -144,10 +147,7 @@ export function createReadiness(
     while (!mayAnswer()) {
       throwIfStopping(stopping);
       if (identity.conflict() !== null || performance.now() >= end)
-        throw new CallError(
-          `the node is not ready: ${identity.conflict() ?? problem}`,
-          'Unavailable',
-        );
+        throw new CallError(`the node is not ready: ${findProblem()}`, 'Unavailable');
       void searchIfDue();
       await rest();
     }
@@ -161,8 +161,9 @@ export function createReadiness(
       void searchIfDue();
       const end = searchWaitedUntil;
       while (problem !== null && performance.now() < Math.min(end, searchWaitedUntil)) await rest();
-      return identity.conflict() ?? problem;
+      return findProblem();
     },
+    findProblem,
     waitForEntries: (deadline) => (mayAnswer() ? undefined : wait(performance.now() + deadline)),
     respond({ note }) {
       if (problem === null) return {};

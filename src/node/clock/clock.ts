@@ -72,6 +72,8 @@ export function createClock(
         writes: member.countWrites() % COUNT_MODULUS,
         members: settings.join && countPresent(statuses),
         memberStatuses: statuses,
+        readinessProblem: member.findReadinessProblem() ?? undefined,
+        saveProblem: member.saver?.findProblem() ?? undefined,
       };
     },
     answer(message) {
