@@ -28,12 +28,14 @@ import { explainStatus } from '../transport/http.ts';
 import { STEP_METHODS } from './steps/steps.ts';
 import { openStepStream, type StepStream } from './steps/stream.ts';
 
-const { put, list, inspectEntry } = EntryService.method;
+const { put, get, list, inspectEntry } = EntryService.method;
 const METHODS = {
   ...Gossip.method,
   ...NodeService.method,
   ...NewsService.method,
   put,
+  get,
+  delete: EntryService.method.delete,
   list,
   inspectEntry,
   listMembers: MemberService.method.list,

@@ -30,6 +30,11 @@ export function haveClocks(nodes: readonly NodeState[]): boolean {
   return nodes.every(({ clock }) => clock !== undefined);
 }
 
+/** Whether a node has entries and members, and answers calls on them without a wait. */
+export function isReady({ clock }: NodeState): boolean {
+  return clock !== undefined && clock.readinessProblem === undefined;
+}
+
 export function findMinimum(nodes: readonly NodeState[]): number {
   return nodes.reduce((minimum, { value }) => Math.min(minimum, value), Infinity);
 }

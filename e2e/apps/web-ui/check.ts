@@ -21,7 +21,7 @@ import {
   keptReading,
   readFile,
 } from './flows/dropped.ts';
-import { members, putEntry } from './flows/entries.ts';
+import { editFlags, putEntry } from './flows/entries.ts';
 import { epidemic } from './flows/epidemic.ts';
 import { faults } from './flows/faults.ts';
 import { firstAnswer } from './flows/first-answer.ts';
@@ -33,6 +33,7 @@ import { insecureOrigin, RESOLVER_FLAG } from './flows/insecure.ts';
 import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
+import { members } from './flows/members.ts';
 import { mistakes } from './flows/mistakes.ts';
 import { motion } from './flows/motion.ts';
 import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts';
@@ -115,7 +116,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
     disturbCluster,
   'disturb: gossip serve sends news with --allow-news, and not with --allow-step': allowNews,
   'entries: a write passes a stopped node, outlasts a reload, and the node catches up': putEntry,
-  'entries: members that join appear, and those that leave go': members,
+  'entries: a flag among 5,000 is found, changed, deleted and brought back': editFlags,
+  'members: one that fails stays until it returns, and one that leaves goes': members,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,

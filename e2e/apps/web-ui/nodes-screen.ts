@@ -24,7 +24,8 @@ export function says(page: Page, text: string | RegExp): Promise<void> {
 /** Clicks a button that steps the nodes, and waits for the server's response. */
 export async function clickStep(page: Page, name: string): Promise<void> {
   const response = page.waitForResponse(/StepNodes$/);
-  await page.getByRole('button', { name, exact: true }).click();
+  // The second click must do nothing.
+  await page.getByRole('button', { name, exact: true }).dblclick();
   await (await response).finished();
 }
 

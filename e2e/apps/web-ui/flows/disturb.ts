@@ -97,7 +97,15 @@ export async function allowNews(stage: Stage): Promise<string[]> {
       const isEnabled = await details.getByRole('button', { name: 'Send news' }).isEnabled();
       return isEnabled ? ['--allow-step offers news'] : [];
     });
-    for (const method of ['SendNews', 'StopNode', 'RestartNode', 'ListEntries', 'PutEntry']) {
+    for (const method of [
+      'SendNews',
+      'StopNode',
+      'RestartNode',
+      'ListEntries',
+      'GetEntry',
+      'PutEntry',
+      'DeleteEntry',
+    ]) {
       const request = {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
@@ -115,6 +123,7 @@ export async function allowNews(stage: Stage): Promise<string[]> {
       await says(page, 'The news 6 reached 2 of 2 nodes');
       if (await page.getByRole('button', { name: 'Stop' }).isVisible())
         wrong.push('gossip serve offers Stop');
+      await page.getByRole('link', { name: '0 entries' }).click();
       await page
         .getByText('Read-only: to put entries, run gossip serve with --allow-put.')
         .waitFor();

@@ -1,33 +1,31 @@
-/** Lists and puts entries in the view Nodes, and watches members come and go. */
-import type { Locator } from 'playwright-core';
-import { serveNodes } from '../../../../src/node/index.ts';
-import { freePort } from '../../../../src/server/free-port.fixture.ts';
+/** Finds, changes and deletes entries in the view Entries. */
+import { rmSync } from 'node:fs';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { startCluster } from '../cluster.ts';
-import { actOnNode, says, selectNode, showsMoment } from '../nodes-screen.ts';
-import { serve } from '../served.ts';
+import { addEntry, click, findPanel, goToNodes } from '../entries-screen.ts';
+import { startMembers, TOKEN } from '../members-setup.ts';
+import { actOnNode, says, showsMoment } from '../nodes-screen.ts';
 import { inTab, type Stage } from '../stage.ts';
+import type { Tab } from '../tab.ts';
 import { enterToken } from '../token.ts';
 
 const KEY = '<b>色</b>';
 const VALUE = '<img src=x onerror=alert(1)>\n  two';
-
-async function put(details: Locator, key: string, value: string): Promise<void> {
-  await details.getByLabel('Key', { exact: true }).fill(key);
-  await details.getByRole('textbox', { name: 'Value' }).fill(value);
-  await details.getByRole('button', { name: 'Put' }).click();
-}
 
 export async function putEntry(stage: Stage): Promise<string[]> {
   const flags = '--period 200ms --nodes-per-host 5'.split(' ');
   const cluster = await startCluster('examples/networks/kite.txt', ...flags);
   return inTab(stage, cluster.url, async (tab) => {
     const { page } = tab;
+    const panel = findPanel(page);
     await actOnNode(page, 'Ed', 'Stop');
-    const diane = await selectNode(page, 'Diane', 'Entries: 0');
-    await put(diane, 'k'.repeat(1025), '');
-    await says(page, 'Put failed: key has 1,025 bytes: shorten it to 1,024 bytes.');
-    await put(diane, KEY, VALUE);
+    await addEntry(page, 'Diane', 'k'.repeat(1025), '');
+    await says(page, 'Key has 1,025 bytes: shorten it to 1,024 bytes.');
+    await page.getByLabel('As on node').selectOption({ label: 'Andre' });
+    await page.getByText('Key has 1,025 bytes').waitFor({ state: 'detached' });
+    await addEntry(page, 'Diane', KEY, VALUE);
+    await panel.getByText('This write is on 9 of 10 nodes, 1 without an answer.').waitFor();
+    await goToNodes(page);
     await says(page, /write of “<b>色<\/b>” reached 9 of 10 nodes in [\d.]+ s .*; 1 was down\.$/);
     const sentence = await page.locator('.news-line p').innerText();
     const wrong = [...(await auditPage(tab, 'entries-put')), ...(await findClipped(tab))];
@@ -38,52 +36,143 @@ export async function putEntry(stage: Stage): Promise<string[]> {
     await actOnNode(page, 'Ed', 'Restart');
     await says(page, /Node Ed caught up [\d.]+ s after it started\. Now 10 have it\./);
     await showsMoment(page, '10 of 10 nodes have the write');
-    const table = (await selectNode(page, 'Ed')).getByRole('region', { name: 'Table of entries' });
-    await table.waitFor();
-    const cells = await table.locator('tbody :is(th, td)').allTextContents();
-    if (JSON.stringify(cells) !== JSON.stringify([KEY, VALUE])) wrong.push(`Ed lists ${cells}`);
+    await page.getByRole('link', { name: '1 entry' }).click();
+    await page.getByRole('link', { name: KEY }).click();
+    await panel.getByText('This write is on 10 of 10 nodes.').waitFor();
+    const shown = await panel.locator('pre').textContent();
+    if (shown !== VALUE) wrong.push(`Ed has the value ${shown}`);
 
-    // Neither the number of entries nor their size shows this write.
-    await put(await selectNode(page, 'Ed'), KEY, VALUE.replace('two', 'six'));
-    await table.getByText('six').waitFor();
-    await says(page, /reached 10 of 10 nodes in [\d.]+ s \(.*\)\.$/);
-    wrong.push(...(await auditPage(tab, 'entries-caught-up')));
-    await put(await selectNode(page, 'Ed'), 'long', 'v'.repeat(65_536));
-    await table.getByText('and 65,336 more characters').waitFor();
+    await addEntry(page, 'Ed', 'long', 'v'.repeat(65_536));
+    await panel.locator('pre', { hasText: 'v'.repeat(100) }).waitFor();
+    const { length } = (await panel.locator('pre').textContent())!;
+    if (length !== 65_536) wrong.push(`only ${length} characters of the longest value are shown`);
     return wrong;
   }).finally(cluster.stop);
 }
 
-export async function members(stage: Stage): Promise<string[]> {
-  const seed = await freePort();
-  const shared = { join: [`127.0.0.1:${seed}`], period: '100ms', port: 0, log() {} };
-  const join = (name: string, peerPort = 0) =>
-    serveNodes([{ ...shared, name, peerPort }], '127.0.0.1');
-  const nodes = [await join('ann', seed), await join('bob')];
-  const env = { GOSSIP_TOKEN: 'the-token-for-visitors' };
-  const hosts = nodes.map(({ nodes: [{ port }] }) => `127.0.0.1:${port}`).join();
-  const served = await serve(['--results', stage.results, '--hosts', hosts, '--allow-put'], {
-    env,
-  });
-  return inTab(stage, `${served.url}#/hosts`, async (tab) => {
-    const { page } = tab;
-    const row = (name: string) =>
-      page.getByRole('region', { name: 'Node values' }).getByRole('button', { name });
-    await enterToken(tab, env.GOSSIP_TOKEN);
-    await showsMoment(page, '2 of 2 nodes hold');
-    nodes.push(await join('cy'));
-    await showsMoment(page, '1 more member not watched');
-    await selectNode(page, 'cy', 'To watch it, add the address');
-    const wrong = await auditPage(tab, 'members-joined');
-    await put(await selectNode(page, 'ann'), 'color', 'blue');
-    await says(page, 'The write of “color” reached 2 of 2 watched nodes');
-    // Its index is the last, and so gone from the next picture.
-    await selectNode(page, 'cy');
-    for (const name of ['cy', 'bob']) {
-      await nodes.pop()!.stop();
-      await row(name).waitFor({ state: 'detached' });
-    }
-    await showsMoment(page, '1 of 1 nodes have the write');
-    return [...wrong, ...(await auditPage(tab, 'members-left'))];
-  }).finally(() => Promise.all([served.stop(), ...nodes.map((node) => node.stop())]));
+type Members = Awaited<ReturnType<typeof startMembers>>;
+
+const FLAG = 'flags/team2/Feature-4217';
+const LONG_VALUE = `{"rollout":"${'x'.repeat(240)}","on":true}`;
+
+export async function editFlags(stage: Stage): Promise<string[]> {
+  const members = await startMembers(stage, ['ann', 'bob']);
+  const ann = members.connectTo('ann');
+  const puts = Array.from({ length: 5000 }, (_, n) => ({
+    key: `flags/team${n % 5}/Feature-${n}`,
+    value: 'on',
+  }));
+  await ann.write({ puts });
+  await ann.put(FLAG, LONG_VALUE, { ttl: '1h' });
+  return inTab(stage, `${members.url}#/entries`, async (tab) => {
+    await enterToken(tab, TOKEN);
+    return [
+      ...(await findFlag(tab)),
+      ...(await changeFlag(tab, members)),
+      ...(await deleteFlag(tab, members)),
+      ...(await refuseWrites(tab, members)),
+    ];
+  }).finally(members.stop);
+}
+
+async function findFlag(tab: Tab): Promise<string[]> {
+  const { page } = tab;
+  await says(page, 'Keys 1 to 50 of 5,000');
+  await click(page, 'Next');
+  await says(page, 'Keys 51 to 100 of 5,000');
+  const wrong = await auditPage(tab, 'entries-list');
+  await page.getByLabel('Find keys').fill('feature-4217');
+  await page.getByLabel('Find keys').press('Enter');
+  await says(page, 'Matches 1 to 1 of 1');
+  await page.getByRole('link', { name: FLAG }).click();
+  await page.reload();
+  await says(page, 'Matches 1 to 1 of 1');
+  await findPanel(page).getByText(LONG_VALUE).waitFor();
+  await findPanel(page).getByText('It has a TTL').waitFor();
+  await findPanel(page).getByText('This write is on 2 of 2 nodes.').waitFor();
+  return [...wrong, ...(await auditPage(tab, 'entries-selected'))];
+}
+
+async function changeFlag(tab: Tab, members: Members): Promise<string[]> {
+  const { page } = tab;
+  const ann = members.connectTo('ann');
+  const wrong: string[] = [];
+  async function expect(value: string): Promise<void> {
+    const [entry] = await ann.listEntries(FLAG);
+    if (entry?.value !== value) wrong.push(`the flag is ${entry?.value}, not ${value}`);
+    if (!(Number.parseFloat(entry?.ttl) > 3000))
+      wrong.push(`after ${value}, the TTL is ${entry?.ttl}`);
+  }
+  await click(page, 'Edit');
+  const field = page.getByRole('textbox', { name: 'Value' });
+  if ((await field.inputValue()) !== LONG_VALUE)
+    wrong.push('editing does not begin with the value');
+  await field.fill('off');
+  await field.press('Enter');
+  await says(page, 'The value ends with a line break.');
+  await expect(LONG_VALUE);
+  await ann.put(FLAG, 'by a colleague', { ttl: '1h' });
+  await page.getByRole('cell', { name: 'by a colleague' }).waitFor();
+  await click(page, 'Save');
+  await page.getByRole('dialog').getByText('Its value has changed in the meantime').waitFor();
+  wrong.push(...(await auditPage(tab, 'entries-conflict')));
+  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await expect('by a colleague');
+  await click(page, 'Save');
+  await click(page.getByRole('dialog'), 'Replace');
+  await findPanel(page).locator('pre [data-symbol="↵"]').waitFor();
+  await expect('off\n');
+  wrong.push(...(await auditPage(tab, 'entries-saved')));
+  await click(page, 'Undo');
+  await says(page, 'Undid the change of');
+  await expect('by a colleague');
+  return wrong;
+}
+
+async function deleteFlag({ page }: Tab, members: Members): Promise<string[]> {
+  const ann = members.connectTo('ann');
+  const wrong: string[] = [];
+  await findPanel(page).getByText('by a colleague').waitFor();
+  await click(findPanel(page), 'Delete');
+  await click(page.getByRole('dialog'), 'Delete');
+  await says(page, 'No key contains that.');
+  if ((await ann.get(FLAG)) !== undefined) wrong.push('the flag was not deleted');
+  await click(page, 'Undo');
+  await says(page, 'Matches 1 to 1 of 1');
+  const [entry] = await ann.listEntries(FLAG);
+  if (entry.value !== 'by a colleague' || entry.ttl === '')
+    wrong.push(`undo gave ${JSON.stringify(entry)}`);
+
+  await page.getByRole('link', { name: 'New entry' }).click();
+  const key = page.getByLabel('Key', { exact: true });
+  await key.fill(FLAG);
+  await key.press('Enter');
+  await key.fill(`${FLAG} `);
+  await says(page, 'The key ends with whitespace.');
+  await click(page, 'Save');
+  await page.getByRole('region', { name: 'Keys' }).locator('th [data-symbol="·"]').waitFor();
+  if ((await ann.get(FLAG)) !== 'by a colleague') wrong.push('Enter in the field Key has written');
+  return wrong;
+}
+
+async function refuseWrites(tab: Tab, members: Members): Promise<string[]> {
+  const { page } = tab;
+  await members.connectTo('bob').put('services/bob', 'up', { ephemeral: true });
+  await page.getByLabel('Find keys').fill('services');
+  await page.getByRole('link', { name: 'services/bob' }).click();
+  await findPanel(page).getByText('It belongs to the member bob').waitFor();
+  const isEditable =
+    (await findPanel(page)
+      .getByRole('button', { name: /Edit|Delete/ })
+      .count()) > 0;
+
+  rmSync(members.folderOf('bob'), { recursive: true });
+  await addEntry(page, 'bob', 'unsaved', 'v');
+  await says(page, 'Not saved, but it may still spread');
+  await says(page, 'Node bob cannot save.');
+  const wrong = await auditPage(tab, 'entries-unsaved');
+  await goToNodes(page);
+  await page.getByRole('region', { name: 'Members' }).getByText('alive, cannot save').waitFor();
+  return isEditable ? [...wrong, 'an ephemeral entry can be changed'] : wrong;
 }

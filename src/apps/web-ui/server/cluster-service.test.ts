@@ -11,7 +11,7 @@ import { withServer } from './server.fixture.ts';
 
 const NODE_TOKEN = 'the-token-of-the-nodes';
 const UI_TOKEN = 'the-token-of-the-web-ui';
-const METHODS = ['sendNews', 'stopNode', 'restartNode', 'putEntry'];
+const METHODS = ['sendNews', 'stopNode', 'restartNode', 'putEntry', 'deleteEntry'];
 const showing = (token) => ({ headers: { 'gossip-token': token } });
 const errorOf = (call) =>
   call.then(
@@ -113,7 +113,7 @@ test('the right to step permits none of the methods, even with the token', () =>
 
 test('all methods need the token of the server', () =>
   withPair({ token: UI_TOKEN }, async ({ client, values }) => {
-    for (const method of [...METHODS, 'listEntries']) {
+    for (const method of [...METHODS, 'listEntries', 'getEntry']) {
       for (const options of [{}, showing(NODE_TOKEN)]) {
         const { code } = await errorOf(client[method]({ node: 'a' }, options));
         assert.is(code, Code.Unauthenticated, method);
@@ -136,7 +136,7 @@ test('follows news that another caller offers while nobody watches', () =>
 
 test('without a token of its own, the server shows and puts no entries', () =>
   withPair({ putRefusal: null }, async ({ client }) => {
-    for (const method of ['listEntries', 'putEntry']) {
+    for (const method of ['listEntries', 'getEntry', 'putEntry', 'deleteEntry']) {
       const { code, message } = await errorOf(client[method]({ node: 'a', key: 'k', value: 'v' }));
       assert.is(code, Code.PermissionDenied);
       assert.match(message, 'GOSSIP_TOKEN');
@@ -177,5 +177,79 @@ test('follows a put of the largest value, and passes on why a node refuses one',
       [Code.InvalidArgument, 'value has 65,537 bytes: shorten it to 65,536 bytes'],
     );
   }));
+
+test('finds any part of a key without case and accents, in pages', () =>
+  withPair({ token: UI_TOKEN }, async ({ client, nodes }) => {
+    const { entries } = nodes[0].controller;
+    for (let key = 1000; key < 3500; key++) entries.put(`flags/Zürich/feature-${key}`, 'on 🙂');
+    async function list(request) {
+      const page = await client.listEntries({ node: 'a', ...request }, showing(UI_TOKEN));
+      return [page.entries.length, page.entries[0]?.key.slice(-4), page.hasMore];
+    }
+    assert.equal(await list({ search: 'ZURICH/feature-3217' }), [1, '3217', false]);
+    assert.equal(await list({ search: 'feature-2', page: 19 }), [50, '2950', false]);
+    assert.equal(await list({ page: 30 }), [50, '2500', true]);
+    assert.equal(await list({ page: 50 }), [0, undefined, false]);
+    const cut = await client.listEntries({ node: 'a', maxValueLength: 2 }, showing(UI_TOKEN));
+    assert.is(cut.entries[0].value, 'on');
+  }));
+
+test('puts with a TTL, says who has the write, and deletes', () =>
+  withPair({ token: UI_TOKEN, putRefusal: null }, async ({ client, view, nodes }) => {
+    const call = (method, more) =>
+      client[method]({ node: 'b', key: 'k', ...more }, showing(UI_TOKEN));
+    await Promise.all(nodes.map(({ controller }) => controller.waitToRead()));
+    await call('putEntry', { value: 'v', ttl: '1h' });
+    await view(({ spread }) => spread?.isOver);
+    const { entry, same, behind } = await call('getEntry');
+    assert.equal(
+      [entry.value, Math.ceil(Number.parseFloat(entry.ttl) / 600), same, behind],
+      ['v', 6, ['a', 'b'], []],
+    );
+    await call('deleteEntry');
+    assert.is((await call('getEntry')).entry, undefined);
+    assert.is(nodes[1].controller.entries.get('k'), undefined);
+  }));
+
+test('a write that a node has but cannot save may still spread, and the next is refused', () => {
+  let isBroken = false;
+  function save() {
+    if (isBroken) throw new Error('the disk is gone');
+  }
+  const b = { storage: { load: () => null, save } };
+  return withPair({ token: UI_TOKEN, putRefusal: null, b }, async ({ client, view, nodes }) => {
+    const put = (value) => client.putEntry({ node: 'b', key: 'k', value }, showing(UI_TOKEN));
+    await put('saved');
+    isBroken = true;
+    assert.match(
+      (await errorOf(put('unsaved'))).rawMessage,
+      /^not saved, but it may still spread: the node could not save/,
+    );
+    await view(({ nodes }) => nodes[1]?.clock.saveProblem);
+    const { code, rawMessage } = await errorOf(put('refused'));
+    assert.equal(
+      [code, rawMessage],
+      [Code.FailedPrecondition, 'the node could not save its state: see its log'],
+    );
+    assert.is(nodes[1].controller.entries.get('k').value, 'unsaved');
+    isBroken = false;
+  });
+});
+
+test('only a server with a token shows the tags of members', async () => {
+  for (const token of [UI_TOKEN, undefined]) {
+    await withPair(
+      { b: { tags: { role: 'db' } }, ...(token && { token }) },
+      async ({ view, nodes }) => {
+        await Promise.all(nodes.map(({ controller }) => controller.waitToRead()));
+        const { members } = await view(
+          ({ nodes, members }) =>
+            members.length === 2 && nodes.every(({ clock }) => !clock.readinessProblem),
+        );
+        assert.equal({ ...members[1].tags }, token ? { role: 'db' } : {});
+      },
+    );
+  }
+});
 
 test.run();

@@ -2,11 +2,13 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { errorText, GossipError, render } from '../../../base/errors/index.ts';
 import type { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
+import type { NodeClient } from '../../../node/client.ts';
 import type { Supervisor } from '../../../runner/supervisor.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { getEntry, listEntries, writeEntry } from './entry-calls.ts';
 import type { Hosts } from './hosts.ts';
 import type { NodeChange } from './known-nodes.ts';
-import { listEntries, putEntry, sendNews } from './node-calls.ts';
+import { sendNews } from './node-calls.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
 import type { NodePoller } from './watched-nodes.ts';
 
@@ -31,6 +33,15 @@ export function clusterHandlers(
   ): Promise<T> {
     if (refusal !== null) throw new ConnectError(refusal, Code.PermissionDenied);
     return hosts.watched().withNodes(use).catch(revealFailure);
+  }
+
+  async function write(
+    place: { readonly node: string; readonly key: string },
+    call: (client: NodeClient) => Promise<unknown>,
+    signal: AbortSignal,
+  ): Promise<object> {
+    await withNodes(findPutRefusal(), (poller) => writeEntry(poller, place, call, signal));
+    return {};
   }
 
   function getSupervisor(): Supervisor {
@@ -60,11 +71,13 @@ export function clusterHandlers(
       const { newsRefusal } = hosts.target();
       return { value: await withNodes(newsRefusal, (poller) => sendNews(poller, node, signal)) };
     },
-    listEntries: (request) => withNodes(listRefusal, (poller) => listEntries(poller, request)),
-    async putEntry(request, { signal }) {
-      await withNodes(findPutRefusal(), (poller) => putEntry(poller, request, signal));
-      return {};
-    },
+    listEntries: (request, { signal }) =>
+      withNodes(listRefusal, (poller) => listEntries(poller, request, signal)),
+    getEntry: (request) => withNodes(listRefusal, (poller) => getEntry(poller, request)),
+    putEntry: ({ node, key, value, ttl }, { signal }) =>
+      write({ node, key }, (client) => client.put({ key, value, ttl }), signal),
+    deleteEntry: ({ node, key }, { signal }) =>
+      write({ node, key }, (client) => client.delete({ key }), signal),
     async stopNode({ node }) {
       const supervisor = getSupervisor();
       await makeChange({ kind: 'stopping', name: node }, () => supervisor.stop(node));

@@ -1,6 +1,7 @@
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { Aggregate } from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { Member } from '../../../base/gen/gossip/v1/members_pb.ts';
 import {
   type HistoryPart,
   RunPlaceSchema,
@@ -54,6 +55,8 @@ export interface Hosts {
   target(): HostsTarget;
   /** Returns the connections to it. Throws a ConnectError while it is being replaced. */
   watched(): WatchedHosts;
+  /** Whether the nodes are known to have entries. */
+  hasEntries(): boolean;
   /** Moves all watchers to another target. With null, they keep what they have, and wait for the next one. */
   setTarget(target: HostsTarget | null): void;
 }
@@ -82,11 +85,18 @@ export function createHosts(first: HostsTarget, needsToken: boolean, ending: Abo
       needsToken,
     };
     const write = createWriter((all) => ({
-      ...(includesDownNodes ? all : withoutDownNodes(all)),
+      ...(includesDownNodes
+        ? { ...all, members: all.members.map(hideTags) }
+        : withoutDownNodes(all)),
       ...about,
     }));
     const subscribe = watched?.watch ?? (() => () => {});
     for await (const event of slowReader(subscribe, dropRound, signal)) yield write(event);
+  }
+
+  /** Nodes tell tags only to callers with their token, as they do entries. */
+  function hideTags(member: Member): Member {
+    return needsToken ? member : { ...member, tags: {} };
   }
 
   function getWatched(): WatchedHosts {
@@ -97,6 +107,7 @@ export function createHosts(first: HostsTarget, needsToken: boolean, ending: Abo
   return {
     target: () => target,
     watched: getWatched,
+    hasEntries: () => watched?.haveClocks() ?? false,
     setTarget(next) {
       replaced.abort();
       replaced = new AbortController();

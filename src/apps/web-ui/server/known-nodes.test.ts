@@ -39,41 +39,37 @@ test('the picture stays when a node leaves, although its neighbor no longer list
   assert.is((await report()).graph, graph);
 });
 
-test('members appear when another lists them, and go when none does', async () => {
-  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], async (built) =>
-    create(GraphPictureSchema, { names: built.names, ...listEdgeEndpoints(built.graph) }),
-  );
+test('a member that has failed stays, and one that has left goes', async () => {
+  const statuses = { a: 'alive', b: 'alive' };
+  const lists = {
+    merge: () => Object.entries(statuses).map(([name, status]) => ({ name, status })),
+  };
+  const draw = async (built) =>
+    create(GraphPictureSchema, { names: built.names, ...listEdgeEndpoints(built.graph) });
+  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], draw, undefined, lists);
   const set = (name, others) =>
     states.set(`${name}:1`, {
       name,
       clock: { members: others.length + 1 },
       neighbors: [...others].map((name) => ({ name })),
     });
-  const shown = async () => (await report()).graph.names.join('');
-  set('a', 'b');
-  set('b', 'a');
-  assert.is(await shown(), 'ab');
+  async function show() {
+    const { graph, members } = await report();
+    return [graph.names.join(''), members.map(({ name }) => name).join('')];
+  }
   set('a', 'bc');
+  set('b', 'a');
+  statuses.c = 'alive';
   const joined = await report();
   assert.equal([joined.graph.names, joined.graph.targets], [[...'abc'], [1, 2]]);
   assert.equal(withoutDownNodes(joined).graph.names, [...'ab']);
 
   down.add('b:1');
-  assert.equal((await report()).isDown, [false, true]);
-  set('a', 'c');
-  assert.is(await shown(), 'ac');
-  down.add('a:1');
-  assert.is(await shown(), 'a', 'nothing says whether the last one has left');
-});
-
-test('a member that is down stays if the neighbors are not all members', async () => {
-  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], async ({ names }) =>
-    create(GraphPictureSchema, { names }),
-  );
-  for (const name of 'ab')
-    states.set(`${name}:1`, { name, clock: { members: 100 }, neighbors: [{ name: 'c' }] });
-  down.add('b:1');
-  assert.equal((await report()).isDown, [false, true]);
+  set('a', '');
+  Object.assign(statuses, { b: 'failed', c: 'failed' });
+  assert.equal(await show(), ['ab', 'abc']);
+  Object.assign(statuses, { b: 'left', c: 'left' });
+  assert.equal(await show(), ['a', 'a']);
 });
 
 test.run();

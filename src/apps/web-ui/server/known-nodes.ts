@@ -1,4 +1,5 @@
 /** What the server knows of node services, and its reports of that. */
+
 import { create } from '@bufbuild/protobuf';
 import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import {
@@ -9,6 +10,7 @@ import {
 import { graphFromEdges } from '../../../graph/index.ts';
 import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { HostsGraph } from './host-graph.ts';
+import { createMemberLists, type MemberLists } from './member-lists.ts';
 import { createSpreadTracker, type SpreadTracker } from './spread.ts';
 
 /** A stop or a restart of the node with this name. */
@@ -19,13 +21,14 @@ export interface NodeChange {
 
 /** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
 export interface KnownNodes {
-  /** The last state at each address that has had a node service, except of a member that has left or failed. */
+  /** The last state at each address that has had a node service, except of a member that has left. */
   readonly states: Map<string, NodeState>;
   /** The addresses at which the latest call has failed. */
   readonly down: Set<string>;
   /** The changes whose effect the states do not show yet. */
   readonly pending: Set<NodeChange>;
   readonly tracker: SpreadTracker;
+  readonly lists: MemberLists;
   report(): Promise<WatchedNodes>;
 }
 
@@ -42,6 +45,7 @@ export function createKnownNodes(
   addresses: readonly string[],
   draw: (graph: HostsGraph) => Promise<GraphPicture>,
   started?: StartedNodes,
+  lists = createMemberLists(),
 ): KnownNodes {
   const states = new Map(started?.states);
   const down = new Set<string>();
@@ -52,7 +56,7 @@ export function createKnownNodes(
   let drawn: { readonly key: string; readonly graph: Promise<GraphPicture> } | undefined;
 
   /** Returns the members that are up, and their neighbors. */
-  function listMembers(): Set<string> {
+  function listLinked(): Set<string> {
     const members = new Set<string>();
     for (const [address, state] of states) {
       if (down.has(address) || !isMember(state)) continue;
@@ -66,29 +70,30 @@ export function createKnownNodes(
     down,
     pending,
     tracker,
+    lists,
     async report() {
-      const members = listMembers();
-      // With zones or many members, one that is nobody's neighbor here may still be alive.
-      const areAll = [...states].every(
-        ([address, { clock }]) => down.has(address) || (clock?.members ?? 0) <= members.size,
-      );
+      const all = lists.merge();
+      const left = new Set(all.filter(({ status }) => status === 'left').map(({ name }) => name));
       for (const [address, state] of states)
-        if (isMember(state) && areAll && members.size > 0 && !members.has(state.name))
-          states.delete(address);
+        if (isMember(state) && down.has(address) && left.has(state.name)) states.delete(address);
       const known = addresses.filter((address) => states.has(address));
       if (known.length === 0) return create(WatchedNodesSchema);
       const nodes = known.map((address) => states.get(address)!);
       const listed = { nodes, addresses: known, isDown: known.map((address) => down.has(address)) };
       const changes = { stopping: listPending('stopping'), restarting: listPending('restarting') };
-      const spread = tracker.update(listed);
-      const unwatched = members.difference(new Set(nodes.map(({ name }) => name)));
-      const built = buildNodesGraph(nodes, [...unwatched].sort());
+      const watched = new Set(nodes.map(({ name }) => name));
+      const members = all.filter(({ name, status }) => status !== 'left' || watched.has(name));
+      const spread = tracker.update(
+        listed,
+        members.filter(({ name }) => !watched.has(name)).length,
+      );
+      const built = buildNodesGraph(nodes, [...listLinked().difference(watched)].sort());
       // A node that stops is still linked by its own last list, so the picture stays.
       const key = JSON.stringify([built.names, listEdgeEndpoints(built.graph)]);
       const names = built.names.map((name) => started?.labels.get(name) ?? name);
       if (drawn?.key !== key) drawn = { key, graph: draw({ ...built, names }) };
       const graph = await drawn.graph;
-      return create(WatchedNodesSchema, { ...listed, ...changes, graph, spread });
+      return create(WatchedNodesSchema, { ...listed, ...changes, graph, spread, members });
     },
   };
 }

@@ -62,6 +62,7 @@ export function openSimulations(
       limits,
       examples: callerMayStart ? examples() : [],
       hosts: [...hosts.target().addresses],
+      hasEntries: hosts.hasEntries(),
       hasReports: true,
     };
   };

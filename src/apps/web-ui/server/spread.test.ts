@@ -23,7 +23,7 @@ const AT_REST = path([7], [7], [7]);
 /** Returns the sentence after the last of the reports, which follow `AT_REST`. */
 function describe(...reports) {
   const { update } = createSpreadTracker(AT_REST.nodes);
-  const spread = reports.map(update).at(-1);
+  const spread = reports.map((report) => update(report)).at(-1);
   return spread ? describeSpread(spread, reports.at(-1)) : null;
 }
 

@@ -18,8 +18,8 @@ export interface SpreadTracker {
   followWrite(key: string, stamp: number): void;
   /** Asks a node about the followed write, unless its entries are unchanged. Resolves to whether that told anything. */
   poll(address: string, state: NodeState, client: NodeClient): Promise<boolean>;
-  /** Takes the current states, and returns how far it has come. */
-  update(nodes: Nodes): Spread | undefined;
+  /** Takes the current states and the number of other members, and returns how far it has come. */
+  update(nodes: Nodes, unwatched?: number): Spread | undefined;
 }
 
 interface FollowedWrite {
@@ -69,7 +69,7 @@ export function createSpreadTracker(first: readonly NodeState[]): SpreadTracker 
       if (held.stamp > asked.stamp) spread = { ...spread!, isReplaced: true };
       return true;
     },
-    update(listed) {
+    update(listed, unwatched = 0) {
       const { nodes, addresses } = listed;
       if (!haveClocks(nodes)) return undefined;
       if (hasNews(before, nodes)) {
@@ -79,7 +79,7 @@ export function createSpreadTracker(first: readonly NodeState[]): SpreadTracker 
       before = nodes;
       if (spread === undefined) return undefined;
       const arrivals = nodes.map((state, node) => findArrival(addresses[node], state));
-      spread = measure(spread, arrivals, listed);
+      spread = measure(spread, arrivals, listed, unwatched);
       return spread;
     },
   };
@@ -94,7 +94,12 @@ function hasNews(before: readonly NodeState[], nodes: readonly NodeState[]): boo
   );
 }
 
-function measure(last: Spread, arrivals: readonly number[], listed: Nodes): Spread {
+function measure(
+  last: Spread,
+  arrivals: readonly number[],
+  listed: Nodes,
+  unwatched: number,
+): Spread {
   if (last.isReplaced) return { ...last, arrivedAtMs: [] };
   const arrivedAtMs = arrivals.map((time, node) => (listed.isDown[node] ? 0 : time));
   if (last.isOver) return { ...last, arrivedAtMs };
@@ -111,6 +116,7 @@ function measure(last: Spread, arrivals: readonly number[], listed: Nodes): Spre
     delaysMs: holders.map((node) => arrivals[node] - startMs).sort((a, b) => a - b),
     up: up.length,
     down: arrivals.length - up.length,
+    unwatched,
     isOver: holders.length > 0 && holders.length === reachable.length,
   };
 }

@@ -28,6 +28,8 @@ export interface WatchedHosts {
   withNodes<T>(use: (poller: NodePoller) => Promise<T>): Promise<T>;
   /** Tries the addresses that have failed again, without waiting for their backoff. */
   retryNow(): void;
+  /** Whether nodes have answered, and all take their own turns. */
+  haveClocks(): boolean;
 }
 
 /** The options for watching hosts. */
@@ -61,9 +63,11 @@ export function createWatchedHosts(
   // This outlives the watchers, so that a node that is down is still known after the page is reloaded.
   const knownNodes = createKnownNodes(options.addresses, options.draw, options.started);
 
+  const areClocked = (): boolean =>
+    knownNodes.states.size > 0 && haveClocks([...knownNodes.states.values()]);
+
   function endIfUnused(): void {
-    const states = [...knownNodes.states.values()];
-    const followsNews = states.length > 0 && haveClocks(states) && !ending.aborted;
+    const followsNews = areClocked() && !ending.aborted;
     if (watchers.size > 0 || followsNews) return;
     following?.end();
     following = null;
@@ -87,7 +91,7 @@ export function createWatchedHosts(
   // Only a call shows whether nodes that others have started take their own turns. It fails only when the server stops.
   if (options.addresses.length > 0 && haveClocks([...knownNodes.states.values()]))
     void withNodes((poller) => poller.callAlone(async () => {})).catch(() => {});
-  return { watch, withNodes, retryNow: () => following?.retryNow() };
+  return { watch, withNodes, retryNow: () => following?.retryNow(), haveClocks: areClocked };
 }
 
 /** Each address is first called as a host, so a problem speaks of a host even where a node service is known. */

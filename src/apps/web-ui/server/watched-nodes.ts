@@ -78,6 +78,17 @@ export function pollNodes(
       }
     });
     await Promise.all(polls);
+    if (await known.lists.poll(listFollowed())) hasChanged = true;
+  }
+
+  function listFollowed(): ConnectedNode[] {
+    return addresses
+      .filter((address) => followed.has(address))
+      .map((address) => ({
+        address,
+        client: followed.get(address)!.client,
+        state: known.states.get(address)!,
+      }));
   }
 
   async function report(): Promise<WatchedNodes> {
@@ -139,16 +150,7 @@ export function pollNodes(
       if (known.states.delete(address)) hasChanged = true;
       markTried(address);
     },
-    async listAnswering() {
-      await allTried.promise;
-      return addresses
-        .filter((address) => followed.has(address))
-        .map((address) => ({
-          address,
-          client: followed.get(address)!.client,
-          state: known.states.get(address)!,
-        }));
-    },
+    listAnswering: () => allTried.promise.then(listFollowed),
     async callAlone(call) {
       await allTried.promise;
       return alone(async () => {

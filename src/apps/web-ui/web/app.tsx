@@ -28,6 +28,7 @@ const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
   start: lazyView(() => import('./views/start/index.tsx')),
   best: lazyView(() => import('./views/best/index.tsx')),
   hosts: lazyView(() => import('./views/nodes/index.tsx')),
+  entries: lazyView(() => import('./views/entries/index.tsx')),
 };
 
 const TITLES: Readonly<Record<ViewName, string>> = {
@@ -38,6 +39,7 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   start: 'New simulation',
   best: 'Fastest strategy',
   hosts: 'Nodes',
+  entries: 'Entries',
   ask: 'Questions',
 };
 

@@ -13,6 +13,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
   ];
   if (state !== 'none') links.push(['ask', 'Questions'], ['start', 'New simulation']);
   if ((server?.hosts.length ?? 0) > 0) links.push(['hosts', 'Nodes']);
+  if (server?.hasEntries || view === 'entries') links.push(['entries', 'Entries']);
   return (
     <header>
       <a class="brand" href={placeLink('simulations')}>

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/cluster.proto.
  */
 export const file_gossip_v1_cluster: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb3NzaXAvdjEvY2x1c3Rlci5wcm90bxIJZ29zc2lwLnYxIhMKEUdldENsdXN0ZXJSZXF1ZXN0ImcKEkdldENsdXN0ZXJSZXNwb25zZRIUCgxuZXdzX3JlZnVzYWwYASABKAkSEAoIbWF5X3N0b3AYAiABKAgSFAoMbGlzdF9yZWZ1c2FsGAMgASgJEhMKC3B1dF9yZWZ1c2FsGAQgASgJIh8KD1NlbmROZXdzUmVxdWVzdBIMCgRub2RlGAEgASgJIiEKEFNlbmROZXdzUmVzcG9uc2USDQoFdmFsdWUYASABKAUiHwoPU3RvcE5vZGVSZXF1ZXN0EgwKBG5vZGUYASABKAkiEgoQU3RvcE5vZGVSZXNwb25zZSIiChJSZXN0YXJ0Tm9kZVJlcXVlc3QSDAoEbm9kZRgBIAEoCSIVChNSZXN0YXJ0Tm9kZVJlc3BvbnNlIjIKEkxpc3RFbnRyaWVzUmVxdWVzdBIMCgRub2RlGAEgASgJEg4KBnByZWZpeBgCIAEoCSJKChNMaXN0RW50cmllc1Jlc3BvbnNlEiEKB2VudHJpZXMYASADKAsyEC5nb3NzaXAudjEuRW50cnkSEAoIaGFzX21vcmUYAiABKAgiSgoPUHV0RW50cnlSZXF1ZXN0EgwKBG5vZGUYASABKAkSCwoDa2V5GAIgASgJEhIKBXZhbHVlGAMgASgJSACIAQFCCAoGX3ZhbHVlIhIKEFB1dEVudHJ5UmVzcG9uc2UyxgMKDkNsdXN0ZXJTZXJ2aWNlEkkKCkdldENsdXN0ZXISHC5nb3NzaXAudjEuR2V0Q2x1c3RlclJlcXVlc3QaHS5nb3NzaXAudjEuR2V0Q2x1c3RlclJlc3BvbnNlEkMKCFNlbmROZXdzEhouZ29zc2lwLnYxLlNlbmROZXdzUmVxdWVzdBobLmdvc3NpcC52MS5TZW5kTmV3c1Jlc3BvbnNlEkMKCFN0b3BOb2RlEhouZ29zc2lwLnYxLlN0b3BOb2RlUmVxdWVzdBobLmdvc3NpcC52MS5TdG9wTm9kZVJlc3BvbnNlEkwKC1Jlc3RhcnROb2RlEh0uZ29zc2lwLnYxLlJlc3RhcnROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5SZXN0YXJ0Tm9kZVJlc3BvbnNlEkwKC0xpc3RFbnRyaWVzEh0uZ29zc2lwLnYxLkxpc3RFbnRyaWVzUmVxdWVzdBoeLmdvc3NpcC52MS5MaXN0RW50cmllc1Jlc3BvbnNlEkMKCFB1dEVudHJ5EhouZ29zc2lwLnYxLlB1dEVudHJ5UmVxdWVzdBobLmdvc3NpcC52MS5QdXRFbnRyeVJlc3BvbnNlYgZwcm90bzM", [file_gossip_v1_entries]);
+  fileDesc("Chdnb3NzaXAvdjEvY2x1c3Rlci5wcm90bxIJZ29zc2lwLnYxIhMKEUdldENsdXN0ZXJSZXF1ZXN0ImcKEkdldENsdXN0ZXJSZXNwb25zZRIUCgxuZXdzX3JlZnVzYWwYASABKAkSEAoIbWF5X3N0b3AYAiABKAgSFAoMbGlzdF9yZWZ1c2FsGAMgASgJEhMKC3B1dF9yZWZ1c2FsGAQgASgJIh8KD1NlbmROZXdzUmVxdWVzdBIMCgRub2RlGAEgASgJIiEKEFNlbmROZXdzUmVzcG9uc2USDQoFdmFsdWUYASABKAUiHwoPU3RvcE5vZGVSZXF1ZXN0EgwKBG5vZGUYASABKAkiEgoQU3RvcE5vZGVSZXNwb25zZSIiChJSZXN0YXJ0Tm9kZVJlcXVlc3QSDAoEbm9kZRgBIAEoCSIVChNSZXN0YXJ0Tm9kZVJlc3BvbnNlIoQBChJMaXN0RW50cmllc1JlcXVlc3QSDAoEbm9kZRgBIAEoCRIOCgZwcmVmaXgYAiABKAkSDgoGc2VhcmNoGAMgASgJEgwKBHBhZ2UYBCABKA0SHQoQbWF4X3ZhbHVlX2xlbmd0aBgFIAEoDUgAiAEBQhMKEV9tYXhfdmFsdWVfbGVuZ3RoIkoKE0xpc3RFbnRyaWVzUmVzcG9uc2USIQoHZW50cmllcxgBIAMoCzIQLmdvc3NpcC52MS5FbnRyeRIQCghoYXNfbW9yZRgCIAEoCCIsCg9HZXRFbnRyeVJlcXVlc3QSDAoEbm9kZRgBIAEoCRILCgNrZXkYAiABKAkiYAoQR2V0RW50cnlSZXNwb25zZRIfCgVlbnRyeRgBIAEoCzIQLmdvc3NpcC52MS5FbnRyeRIMCgRzYW1lGAIgAygJEg4KBmJlaGluZBgDIAMoCRINCgVhaGVhZBgEIAMoCSJkCg9QdXRFbnRyeVJlcXVlc3QSDAoEbm9kZRgBIAEoCRILCgNrZXkYAiABKAkSEgoFdmFsdWUYAyABKAlIAIgBARIQCgN0dGwYBCABKAlIAYgBAUIICgZfdmFsdWVCBgoEX3R0bCISChBQdXRFbnRyeVJlc3BvbnNlIi8KEkRlbGV0ZUVudHJ5UmVxdWVzdBIMCgRub2RlGAEgASgJEgsKA2tleRgCIAEoCSIVChNEZWxldGVFbnRyeVJlc3BvbnNlMtkECg5DbHVzdGVyU2VydmljZRJJCgpHZXRDbHVzdGVyEhwuZ29zc2lwLnYxLkdldENsdXN0ZXJSZXF1ZXN0Gh0uZ29zc2lwLnYxLkdldENsdXN0ZXJSZXNwb25zZRJDCghTZW5kTmV3cxIaLmdvc3NpcC52MS5TZW5kTmV3c1JlcXVlc3QaGy5nb3NzaXAudjEuU2VuZE5ld3NSZXNwb25zZRJDCghTdG9wTm9kZRIaLmdvc3NpcC52MS5TdG9wTm9kZVJlcXVlc3QaGy5nb3NzaXAudjEuU3RvcE5vZGVSZXNwb25zZRJMCgtSZXN0YXJ0Tm9kZRIdLmdvc3NpcC52MS5SZXN0YXJ0Tm9kZVJlcXVlc3QaHi5nb3NzaXAudjEuUmVzdGFydE5vZGVSZXNwb25zZRJMCgtMaXN0RW50cmllcxIdLmdvc3NpcC52MS5MaXN0RW50cmllc1JlcXVlc3QaHi5nb3NzaXAudjEuTGlzdEVudHJpZXNSZXNwb25zZRJDCghHZXRFbnRyeRIaLmdvc3NpcC52MS5HZXRFbnRyeVJlcXVlc3QaGy5nb3NzaXAudjEuR2V0RW50cnlSZXNwb25zZRJDCghQdXRFbnRyeRIaLmdvc3NpcC52MS5QdXRFbnRyeVJlcXVlc3QaGy5nb3NzaXAudjEuUHV0RW50cnlSZXNwb25zZRJMCgtEZWxldGVFbnRyeRIdLmdvc3NpcC52MS5EZWxldGVFbnRyeVJlcXVlc3QaHi5nb3NzaXAudjEuRGVsZXRlRW50cnlSZXNwb25zZWIGcHJvdG8z", [file_gossip_v1_entries]);
 
 /**
  * @generated from message gossip.v1.GetClusterRequest
@@ -186,6 +186,27 @@ export type ListEntriesRequest = Message<"gossip.v1.ListEntriesRequest"> & {
    * @generated from field: string prefix = 2;
    */
   prefix: string;
+
+  /**
+   * Only keys that contain this, apart from case and accents, are listed.
+   *
+   * @generated from field: string search = 3;
+   */
+  search: string;
+
+  /**
+   * The number of pages to skip.
+   *
+   * @generated from field: uint32 page = 4;
+   */
+  page: number;
+
+  /**
+   * If set, longer values are cut to this many UTF-16 code units.
+   *
+   * @generated from field: optional uint32 max_value_length = 5;
+   */
+  maxValueLength?: number | undefined;
 };
 
 /**
@@ -200,14 +221,14 @@ export const ListEntriesRequestSchema: GenMessage<ListEntriesRequest> = /*@__PUR
  */
 export type ListEntriesResponse = Message<"gossip.v1.ListEntriesResponse"> & {
   /**
-   * At most 50, and about 1 MiB.
+   * At most 50.
    *
    * @generated from field: repeated gossip.v1.Entry entries = 1;
    */
   entries: Entry[];
 
   /**
-   * Whether further keys have the prefix.
+   * Whether another page follows.
    *
    * @generated from field: bool has_more = 2;
    */
@@ -220,6 +241,67 @@ export type ListEntriesResponse = Message<"gossip.v1.ListEntriesResponse"> & {
  */
 export const ListEntriesResponseSchema: GenMessage<ListEntriesResponse> = /*@__PURE__*/
   messageDesc(file_gossip_v1_cluster, 9);
+
+/**
+ * @generated from message gossip.v1.GetEntryRequest
+ */
+export type GetEntryRequest = Message<"gossip.v1.GetEntryRequest"> & {
+  /**
+   * The name of the node, as in NodeState.
+   *
+   * @generated from field: string node = 1;
+   */
+  node: string;
+
+  /**
+   * @generated from field: string key = 2;
+   */
+  key: string;
+};
+
+/**
+ * Describes the message gossip.v1.GetEntryRequest.
+ * Use `create(GetEntryRequestSchema)` to create a new message.
+ */
+export const GetEntryRequestSchema: GenMessage<GetEntryRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_cluster, 10);
+
+/**
+ * @generated from message gossip.v1.GetEntryResponse
+ */
+export type GetEntryResponse = Message<"gossip.v1.GetEntryResponse"> & {
+  /**
+   * Absent if the node has no value for the key.
+   *
+   * @generated from field: gossip.v1.Entry entry = 1;
+   */
+  entry?: Entry | undefined;
+
+  /**
+   * The names of the nodes that are up, by how their write of the key compares with that of this node. A delete is a
+   * write too, and a node that has not heard of the key is behind. One that is not ready or does not answer is missing.
+   *
+   * @generated from field: repeated string same = 2;
+   */
+  same: string[];
+
+  /**
+   * @generated from field: repeated string behind = 3;
+   */
+  behind: string[];
+
+  /**
+   * @generated from field: repeated string ahead = 4;
+   */
+  ahead: string[];
+};
+
+/**
+ * Describes the message gossip.v1.GetEntryResponse.
+ * Use `create(GetEntryResponseSchema)` to create a new message.
+ */
+export const GetEntryResponseSchema: GenMessage<GetEntryResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_cluster, 11);
 
 /**
  * @generated from message gossip.v1.PutEntryRequest
@@ -243,6 +325,11 @@ export type PutEntryRequest = Message<"gossip.v1.PutEntryRequest"> & {
    * @generated from field: optional string value = 3;
    */
   value?: string | undefined;
+
+  /**
+   * @generated from field: optional string ttl = 4;
+   */
+  ttl?: string | undefined;
 };
 
 /**
@@ -250,7 +337,7 @@ export type PutEntryRequest = Message<"gossip.v1.PutEntryRequest"> & {
  * Use `create(PutEntryRequestSchema)` to create a new message.
  */
 export const PutEntryRequestSchema: GenMessage<PutEntryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_cluster, 10);
+  messageDesc(file_gossip_v1_cluster, 12);
 
 /**
  * @generated from message gossip.v1.PutEntryResponse
@@ -263,7 +350,44 @@ export type PutEntryResponse = Message<"gossip.v1.PutEntryResponse"> & {
  * Use `create(PutEntryResponseSchema)` to create a new message.
  */
 export const PutEntryResponseSchema: GenMessage<PutEntryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_cluster, 11);
+  messageDesc(file_gossip_v1_cluster, 13);
+
+/**
+ * @generated from message gossip.v1.DeleteEntryRequest
+ */
+export type DeleteEntryRequest = Message<"gossip.v1.DeleteEntryRequest"> & {
+  /**
+   * The name of the node, as in NodeState.
+   *
+   * @generated from field: string node = 1;
+   */
+  node: string;
+
+  /**
+   * @generated from field: string key = 2;
+   */
+  key: string;
+};
+
+/**
+ * Describes the message gossip.v1.DeleteEntryRequest.
+ * Use `create(DeleteEntryRequestSchema)` to create a new message.
+ */
+export const DeleteEntryRequestSchema: GenMessage<DeleteEntryRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_cluster, 14);
+
+/**
+ * @generated from message gossip.v1.DeleteEntryResponse
+ */
+export type DeleteEntryResponse = Message<"gossip.v1.DeleteEntryResponse"> & {
+};
+
+/**
+ * Describes the message gossip.v1.DeleteEntryResponse.
+ * Use `create(DeleteEntryResponseSchema)` to create a new message.
+ */
+export const DeleteEntryResponseSchema: GenMessage<DeleteEntryResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_cluster, 15);
 
 /**
  * Acts on the nodes that SimulationService.WatchHosts reports, which also shows the effects. If the server has a token,
@@ -314,7 +438,7 @@ export const ClusterService: GenService<{
     output: typeof RestartNodeResponseSchema;
   },
   /**
-   * Returns the first entries of a node, in the order of their keys. A server without a token refuses it.
+   * Returns a page of a node's entries, in the order of their keys. A server without a token refuses it.
    *
    * @generated from rpc gossip.v1.ClusterService.ListEntries
    */
@@ -322,6 +446,16 @@ export const ClusterService: GenService<{
     methodKind: "unary";
     input: typeof ListEntriesRequestSchema;
     output: typeof ListEntriesResponseSchema;
+  },
+  /**
+   * Returns an entry of a node, and which nodes have the same write. It is permitted as ListEntries is.
+   *
+   * @generated from rpc gossip.v1.ClusterService.GetEntry
+   */
+  getEntry: {
+    methodKind: "unary";
+    input: typeof GetEntryRequestSchema;
+    output: typeof GetEntryResponseSchema;
   },
   /**
    * Puts an entry on a node. WatchHosts then reports how that write spreads.
@@ -332,6 +466,16 @@ export const ClusterService: GenService<{
     methodKind: "unary";
     input: typeof PutEntryRequestSchema;
     output: typeof PutEntryResponseSchema;
+  },
+  /**
+   * Deletes a key on a node. It is permitted and reported as PutEntry is.
+   *
+   * @generated from rpc gossip.v1.ClusterService.DeleteEntry
+   */
+  deleteEntry: {
+    methodKind: "unary";
+    input: typeof DeleteEntryRequestSchema;
+    output: typeof DeleteEntryResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_gossip_v1_cluster, 0);

@@ -1,4 +1,5 @@
 /** The controls of nodes that take their own turns. */
+
 import type { Message } from '@bufbuild/protobuf';
 import { createClient } from '@connectrpc/connect';
 import { useMemo } from 'preact/hooks';
@@ -6,6 +7,7 @@ import { ClusterService } from '../../../../../base/gen/gossip/v1/cluster_pb.ts'
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createServerTransport } from '../../calls/transport.ts';
 import { useRequest } from '../../calls/use-request.ts';
+import { onFirstClick } from '../../clicks.ts';
 import { CallStatus } from './call-status.tsx';
 import { SpreadLine } from './spread-line.tsx';
 import type { Calls } from './use-calls.ts';
@@ -54,7 +56,7 @@ export function NodeActions(props: ClusterProps & { index: number }) {
       // A disabled button would lose the focus.
       'aria-disabled': isBusy,
       // The effect of a double click's first half can show before its second.
-      onClick: ({ detail }: MouseEvent) => isBusy || detail > 1 || calls.send(call),
+      onClick: onFirstClick(() => isBusy || calls.send(call)),
     };
   }
   return (

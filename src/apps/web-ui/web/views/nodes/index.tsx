@@ -1,15 +1,10 @@
 import '../run/run.css';
 import './nodes.css';
-import { useRef, useState } from 'preact/hooks';
-import { useClient } from '../../calls/client.ts';
-import { useConnection } from '../../calls/connection.ts';
-import { StreamEnded } from '../../calls/retrying.ts';
-import { useStream } from '../../calls/use-request.ts';
 import { linkWith, type PageView } from '../../place.ts';
 import { HostsScreen } from './hosts-screen.tsx';
 import { Problems } from './screen.tsx';
 import { ServicesScreen } from './services-screen.tsx';
-import { initialWatchedState, type WatchedState, withMessage } from './watched.ts';
+import { useWatched } from './use-watched.ts';
 
 /**
  * The view that shows real nodes as a replay shows a run: node services, or the nodes of hosts while a runner executes a
@@ -49,36 +44,5 @@ const Nodes: PageView = ({ params }) => {
     </>
   );
 };
-
-/**
- * Subscribes to the state of the hosts, and rerenders the calling component at most once per frame when that state
- * changes.
- */
-function useWatched(): { watched: WatchedState; error: string | null } {
-  const client = useClient();
-  const { version } = useConnection();
-  const [watched, setWatched] = useState(initialWatchedState);
-  const [error, setError] = useState<string | null>(null);
-  const frame = useRef<number | null>(null);
-  useStream(
-    async (signal, answered) => {
-      let now = initialWatchedState();
-      const draw = () => {
-        frame.current = null;
-        setWatched(now);
-      };
-      for await (const message of client.watchHosts({ includesDownNodes: true }, { signal })) {
-        answered();
-        setError(null);
-        now = withMessage(now, message);
-        frame.current ??= requestAnimationFrame(draw);
-      }
-      throw new StreamEnded('the server closed the stream');
-    },
-    setError,
-    [client, version],
-  );
-  return { watched, error };
-}
 
 export default Nodes;

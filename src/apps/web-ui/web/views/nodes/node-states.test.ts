@@ -24,6 +24,7 @@ function report(...states) {
     graph,
     addresses,
     addressCount: nodes.length,
+    members: [],
     isDown: nodes.map(({ down }) => !!down),
   };
 }

@@ -1,4 +1,5 @@
 /** What the view derives from the reports of node services. */
+
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
@@ -14,6 +15,7 @@ import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 import { listCutOff } from './cut-off.ts';
+import { countUnwatchedFailures } from './member-rows.ts';
 import { findShownWrite, nameSubject } from './spread.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -60,7 +62,7 @@ export function toTrack(services: Services, within = ''): StageTrack {
       spread: maximum - minimum,
     },
     counted: up.length,
-    noun,
+    noun: `${nameCounted(report)}${noun}`,
     holds: `holds the minimum, ${minimum}`,
     text: describeNodes(report, `${prefix}${count(holding)} of ${count(up.length)} nodes ${verb}`),
     states,
@@ -68,6 +70,15 @@ export function toTrack(services: Services, within = ''): StageTrack {
     exchange: call?.hasFailed ? null : call,
     exchangeText: call ? describeCall(call, report.graph!.names) : '',
   };
+}
+
+/** Says of whom a share is, if it leaves out any node or member. */
+function nameCounted(report: WatchedNodes): string {
+  const isPartial =
+    report.isDown.includes(true) ||
+    hasUnwatched(report) ||
+    report.members.length > report.nodes.length;
+  return isPartial ? 'of the nodes that answer ' : '';
 }
 
 /** What spreads among the nodes. */
@@ -179,10 +190,9 @@ function describeCall({ initiator, partner, hasFailed }: Flash, labels: readonly
 }
 
 /** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
-function describeNodes(
-  { nodes, isDown, graph, addressCount }: WatchedNodes,
-  holdingText: string,
-): string {
+function describeNodes(report: WatchedNodes, holdingText: string): string {
+  const { nodes, isDown, graph, addressCount } = report;
+  const failed = countUnwatchedFailures(report);
   const down = isDown.filter(Boolean).length;
   const unwatched = graph!.names.length - nodes.length;
   // The graph has only neighbors, which with zones or many members are not all.
@@ -197,6 +207,7 @@ function describeNodes(
     members > graph!.names.length
       ? `${formatCount(members, 'member')} in all`
       : unwatched > 0 && `${formatCount(unwatched, 'more member')} not watched`,
+    failed > 0 && `${formatCount(failed, 'more member')} failed`,
     unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a node`,
   ];
   return parts.filter(Boolean).join(', ');

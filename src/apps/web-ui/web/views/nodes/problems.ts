@@ -1,10 +1,12 @@
 /** Says what is wrong with node services. */
+
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { indexNames } from '../../../../../node/state.ts';
 import { findComponents } from '../../../node-components.ts';
 import { count } from '../../format.ts';
 import { shortName } from '../../graph/names.ts';
 import { listCutOff } from './cut-off.ts';
+import { listMemberRows } from './member-rows.ts';
 
 export interface Trouble {
   /** In plain words, the most important first. */
@@ -16,7 +18,7 @@ export interface Trouble {
 const MAX_NAMES = 5;
 const LIST = new Intl.ListFormat('en');
 
-/** Describes the nodes that are down or cut off, the calls that fail between the others, and errors of their strategies. */
+/** Describes the nodes that have failed, are down, cut off or unwell, the calls that fail between the others, and errors of their strategies. */
 export function describeTrouble(report: WatchedNodes): Trouble {
   const { nodes, isDown } = report;
   const calls = listFailedCalls(report);
@@ -25,7 +27,11 @@ export function describeTrouble(report: WatchedNodes): Trouble {
     isDown[node] ? [] : strategyProblem,
   );
   const problems = [
-    `${describeDown(report)} ${describeCutOff(report)}`.trim(),
+    [describeFailed(report), describeDown(report), describeCutOff(report)]
+      .filter(Boolean)
+      .join(' '),
+    ...describeUnwell(report, 'saveProblem', 'cannot save'),
+    ...describeUnwell(report, 'readinessProblem', 'cannot serve entries yet'),
     silent.size > 0 ? `Calls to ${nameNodes([...silent])} fail.` : '',
     ...errors,
   ];
@@ -35,12 +41,40 @@ export function describeTrouble(report: WatchedNodes): Trouble {
   };
 }
 
+/** In a graph, a node that has failed is simply down. */
+function listFailed(report: WatchedNodes): string[] {
+  if (!report.nodes.some(({ clock }) => clock?.members)) return [];
+  return listMemberRows(report)
+    .filter(({ member }) => member.status === 'failed')
+    .map(({ label }) => label);
+}
+
+function describeFailed(report: WatchedNodes): string {
+  const failed = listFailed(report);
+  if (failed.length === 0) return '';
+  return `N${nameNodes(failed).slice(1)} ${failed.length === 1 ? 'has' : 'have'} failed.`;
+}
+
+/** Names the nodes that are up and have a kind of problem, with the reason of the first. */
+function describeUnwell(
+  { nodes, isDown, graph }: WatchedNodes,
+  field: 'saveProblem' | 'readinessProblem',
+  what: string,
+): string[] {
+  const unwell = [...nodes.keys()].filter((node) => !isDown[node] && nodes[node].clock?.[field]);
+  if (unwell.length === 0) return [];
+  const subject = nameNodes(unwell.map((node) => graph!.names[node]));
+  const whose = unwell.length > 1 ? ' The first says' : ' It says';
+  return [`N${subject.slice(1)} ${what}.${whose}: ${nodes[unwell[0]].clock![field]}.`];
+}
+
 function describeDown(report: WatchedNodes): string {
   const down = report.graph!.names.filter((_, node) => report.isDown[node]);
   const verb = down.length === 1 ? 'is' : 'are';
   const fact = down.length === 0 ? 'they are not connected' : `${nameNodes(down)} ${verb} down`;
   if (!canAgree(report)) return `The nodes cannot all agree, because ${fact}.`;
-  return down.length === 0 ? '' : `N${fact.slice(1)}.`;
+  const failed = listFailed(report);
+  return down.every((label) => failed.includes(label)) ? '' : `N${fact.slice(1)}.`;
 }
 
 function describeCutOff(report: WatchedNodes): string {

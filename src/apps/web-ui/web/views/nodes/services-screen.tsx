@@ -5,11 +5,12 @@ import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_
 import { durationText } from '../../../../../base/schema/units.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { haveClocks, picksHighest } from '../../../../../node/state.ts';
-import { goTo, linkWith } from '../../place.ts';
+import { onFirstClick } from '../../clicks.ts';
+import { goTo, linkWith, placeLink } from '../../place.ts';
 import { NodeSection } from '../run/panel/node-section.tsx';
 import { usePanel } from '../run/panel/use-panel.ts';
 import { ClusterBar, NodeActions, useCluster } from './cluster-controls.tsx';
-import { Entries } from './entries.tsx';
+import { Members } from './members.tsx';
 import { NodeDetails } from './node-details.tsx';
 import { describeAlgorithms, listNeighbors, type Services, toPicks } from './node-states.ts';
 import { describeTrouble, type Trouble } from './problems.ts';
@@ -55,7 +56,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
     () => (picking === null ? null : toPicks(listNeighbors(shown, picking))),
     [shown, picking],
   );
-  const calls = useCalls(shown);
+  const calls = useCalls(shown, params.get('address'));
   const steps = useSteps(shown, calls);
   const cluster = useCluster();
   const troubles = [calls, trouble, useMemo(() => describeTrouble(report), [report])];
@@ -95,7 +96,9 @@ export function ServicesScreen({ services, trouble, params, children }: Services
                 class="main"
                 title="Let this node pick a neighbor and exchange with it"
                 disabled={steps.readOnlyReason !== '' || isDown[selected]}
-                onClick={() => steps.take({ case: 'gossip', value: addresses[selected] })}
+                onClick={onFirstClick(() =>
+                  steps.take({ case: 'gossip', value: addresses[selected] }),
+                )}
               >
                 Gossip
               </button>
@@ -105,7 +108,13 @@ export function ServicesScreen({ services, trouble, params, children }: Services
           {state?.clock && (
             <NodeActions report={report} index={selected} cluster={cluster} calls={calls} />
           )}
-          {state?.clock && !isDown[selected] && <Entries state={state} cluster={cluster} />}
+          {state?.clock && !isDown[selected] && (
+            <p>
+              <a href={placeLink('entries', { node: state.name })}>
+                {formatCount(state.clock.entries, 'entry', 'entries')}
+              </a>
+            </p>
+          )}
           {state ? (
             <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
           ) : (
@@ -116,6 +125,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
           )}
         </NodeSection>
       )}
+      {report.members.length > 0 && <Members report={report} onSelect={panel.find} />}
     </Screen>
   );
 }

@@ -24,19 +24,19 @@ export function nameSubject({ subject }: Spread): string {
 
 /** Says how far it has come, or how long it took. */
 export function describeSpread(spread: Spread, report: WatchedNodes): string {
-  const { arrivedAtMs, delaysMs, up, down, isOver, isReplaced } = spread;
+  const { arrivedAtMs, delaysMs, up, down, unwatched, isOver, isReplaced } = spread;
   const subject = nameSubject(spread);
   const holders = arrivedAtMs.filter((time) => time > 0).length;
   if (isReplaced && !isOver) return `A later write or delete has replaced the ${subject}.`;
   if (holders === 0 && !isReplaced) return `No node that is up has the ${subject}.`;
   if (!isOver) return `The ${subject} is spreading.`;
-  const noun = report.graph!.names.length > report.nodes.length ? 'watched node' : 'node';
+  const noun = unwatched > 0 ? 'watched node' : 'node';
   const reached = `The ${subject} reached ${count(delaysMs.length)} of ${formatCount(up + down, noun)}`;
-  const missed = Object.entries({ down, 'cut off': up - delaysMs.length })
+  const missed = Object.entries({ down, 'cut off': up - delaysMs.length, 'not watched': unwatched })
     .filter(([, number]) => number > 0)
     .map(([state, number]) => `${count(number)} ${number === 1 ? 'was' : 'were'} ${state}`);
   const time = describeTime(delaysMs.at(-1)!, findPeriod(report));
-  const others = missed.length === 0 ? '' : `; ${missed.join(' and ')}`;
+  const others = missed.length === 0 ? '' : `; ${new Intl.ListFormat('en').format(missed)}`;
   if (isReplaced) return `${reached} in ${time}${others}. A later write or delete has replaced it.`;
   const since = holders > delaysMs.length ? ` Now ${count(holders)} have it.` : '';
   return `${reached} in ${time}${others}.${describeCatchUp(spread, report)}${since}`;

@@ -1,3 +1,4 @@
+import { onFirstClick } from '../../clicks.ts';
 import { PlayIcon } from '../../playback/timeline.tsx';
 import { CallStatus } from './call-status.tsx';
 import type { Calls } from './use-calls.ts';
@@ -11,20 +12,20 @@ export function StepControls({ steps, calls }: { steps: Steps; calls: Calls }) {
   return (
     <fieldset class="step-controls">
       <legend class="unseen">Step the nodes</legend>
-      <button type="button" class="main" onClick={steps.togglePlay}>
+      <button type="button" class="main" onClick={onFirstClick(steps.togglePlay)}>
         <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Stop after this round' : playText}
       </button>
       <button
         type="button"
         title="Let each node gossip once, one after the other"
-        onClick={() => take({ case: 'round', value: true })}
+        onClick={onFirstClick(() => take({ case: 'round', value: true }))}
       >
         One round
       </button>
       <button
         type="button"
         title="Begin the next run from the start values"
-        onClick={() => take({ case: 'reset', value: true })}
+        onClick={onFirstClick(() => take({ case: 'reset', value: true }))}
       >
         Reset nodes
       </button>

@@ -18,14 +18,18 @@ export interface Calls extends Trouble {
 const SLOW_MS = 1000;
 const NO_TROUBLE: Trouble = { problems: [], details: [] };
 
-/** Keeps the state of the calls. Their effects arrive with the next report. */
-export function useCalls({ isDown }: WatchedNodes): Calls {
+/**
+ * Keeps the state of the calls. Their effects arrive with the next report.
+ *
+ * @param selected identifies the selected node
+ */
+export function useCalls({ isDown }: WatchedNodes, selected: string | null): Calls {
   const [trouble, setTrouble] = useState(NO_TROUBLE);
   const [pending, setPending] = useState(0);
   const isPending = pending > 0;
   const isSlow = useSettled(isPending, SLOW_MS) && isPending;
-  // A call that failed is out of date once the report says which nodes are down.
-  useEffect(() => setTrouble(NO_TROUBLE), [isDown.join()]);
+  // A call that failed is out of date once the report says which nodes are down, or another node is selected.
+  useEffect(() => setTrouble(NO_TROUBLE), [isDown.join(), selected]);
 
   return {
     ...trouble,
