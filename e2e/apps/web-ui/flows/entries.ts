@@ -20,9 +20,9 @@ export async function putEntry(stage: Stage): Promise<string[]> {
     const panel = findPanel(page);
     await actOnNode(page, 'Ed', 'Stop');
     await addEntry(page, 'Diane', 'k'.repeat(1025), '');
-    await says(page, 'Key has 1,025 bytes: shorten it to 1,024 bytes.');
+    await says(page, 'key has 1,025 bytes: shorten it to 1,024 bytes.');
     await page.getByLabel('As on node').selectOption({ label: 'Andre' });
-    await page.getByText('Key has 1,025 bytes').waitFor({ state: 'detached' });
+    await page.getByText('key has 1,025 bytes').waitFor({ state: 'detached' });
     await addEntry(page, 'Diane', KEY, VALUE);
     await panel.getByText('This write is on 9 of 10 nodes, 1 without an answer.').waitFor();
     await goToNodes(page);
@@ -71,6 +71,7 @@ export async function editFlags(stage: Stage): Promise<string[]> {
       ...(await changeFlag(tab, members)),
       ...(await deleteFlag(tab, members)),
       ...(await refuseWrites(tab, members)),
+      ...(await outlastNodes(tab, members)),
     ];
   }).finally(members.stop);
 }
@@ -109,12 +110,15 @@ async function changeFlag(tab: Tab, members: Members): Promise<string[]> {
     wrong.push('editing does not begin with the value');
   await field.fill('off');
   await field.press('Enter');
+  await page.getByRole('link', { name: 'Close' }).click();
+  await page.goBack();
   await says(page, 'The value ends with a line break.');
   await expect(LONG_VALUE);
   await ann.put(FLAG, 'by a colleague', { ttl: '1h' });
   await page.getByRole('cell', { name: 'by a colleague' }).waitFor();
   await click(page, 'Save');
   await page.getByRole('dialog').getByText('Its value has changed in the meantime').waitFor();
+  await page.getByRole('dialog').getByText('Your value keeps its TTL').waitFor();
   wrong.push(...(await auditPage(tab, 'entries-conflict')));
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
@@ -169,10 +173,29 @@ async function refuseWrites(tab: Tab, members: Members): Promise<string[]> {
 
   rmSync(members.folderOf('bob'), { recursive: true });
   await addEntry(page, 'bob', 'unsaved', 'v');
-  await says(page, 'Not saved, but it may still spread');
+  await says(page, 'Could not save unsaved: not saved, but it may still spread');
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
   await says(page, 'Node bob cannot save.');
   const wrong = await auditPage(tab, 'entries-unsaved');
   await goToNodes(page);
   await page.getByRole('region', { name: 'Members' }).getByText('alive, cannot save').waitFor();
   return isEditable ? [...wrong, 'an ephemeral entry can be changed'] : wrong;
+}
+
+async function outlastNodes({ page }: Tab, members: Members): Promise<string[]> {
+  await page.getByRole('navigation').getByRole('link', { name: 'Entries' }).click();
+  await page.getByRole('link', { name: 'flags/team0/Feature-0' }).click();
+  await click(page, 'Edit');
+  await page.getByRole('textbox', { name: 'Value' }).fill('a draft');
+  await Promise.all(['ann', 'bob'].map((name) => members.end(name, 'SIGKILL')));
+  await says(page, 'The entries are not available');
+  await click(page, 'Save');
+  await says(page, 'Could not save flags/team0/Feature-0');
+  await members.start('ann');
+  await says(page, 'Keys 1 to 50');
+  await says(page, 'Could not save flags/team0/Feature-0');
+  await click(page, 'Save');
+  await says(page, 'Saved flags/team0/Feature-0');
+  const value = await members.connectTo('ann').get('flags/team0/Feature-0');
+  return value === 'a draft' ? [] : [`the draft has become ${value}`];
 }

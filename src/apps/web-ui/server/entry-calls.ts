@@ -96,7 +96,10 @@ export async function writeEntry(
     if (failure === null) return;
     if (stamp === before.stamp) passRefusal(failure);
     const fate = Number.isNaN(stamp) ? 'not confirmed' : 'not saved';
-    throw failedPrecondition(`${fate}, but it may still spread: ${readStatus(failure).text}`);
+    throw new ConnectError(
+      `${fate}, but it may still spread: ${readStatus(failure).text}`,
+      Code.DataLoss,
+    );
   });
 }
 

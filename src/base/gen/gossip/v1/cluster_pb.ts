@@ -458,7 +458,8 @@ export const ClusterService: GenService<{
     output: typeof GetEntryResponseSchema;
   },
   /**
-   * Puts an entry on a node. WatchHosts then reports how that write spreads.
+   * Puts an entry on a node. WatchHosts then reports how that write spreads. It fails with DATA_LOSS if the node has
+   * not saved or confirmed a write that may still spread.
    *
    * @generated from rpc gossip.v1.ClusterService.PutEntry
    */

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { onFirstClick } from '../../clicks.ts';
+import { drafts } from './drafts.ts';
 import { describeEnds, restoreLineBreaks } from './marks.ts';
 import type { Write, Writes } from './use-writes.ts';
 
@@ -15,8 +16,9 @@ const PLAIN = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false } 
 
 /** The fields of an entry. They are in no form, so that Enter in one of them writes nothing. */
 export function Editor({ opened, writes, onEnd }: EditorProps) {
-  const [key, setKey] = useState(opened?.key ?? '');
-  const [value, setValue] = useState(opened?.seen ?? '');
+  const id = opened?.key ?? null;
+  const [draft, setDraft] = useState(drafts.get(id) ?? { key: '', ...opened, value: opened?.seen });
+  const { key, value = '' } = draft;
   const area = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     if (opened) area.current!.focus();
@@ -24,8 +26,18 @@ export function Editor({ opened, writes, onEnd }: EditorProps) {
   const losesReturns =
     opened?.seen?.includes('\r') && !restoreLineBreaks('\n', opened.seen).includes('\r');
 
+  function change(changed: Partial<Write>): void {
+    drafts.set(id, { ...draft, ...changed });
+    setDraft({ ...draft, ...changed });
+  }
+
+  function end(saved: string | null): void {
+    drafts.delete(id);
+    onEnd(saved);
+  }
+
   async function save(): Promise<void> {
-    if (await writes.make({ ...opened, key, value })) onEnd(key);
+    if (await writes.make({ ...draft, value })) end(key);
   }
 
   return (
@@ -33,7 +45,12 @@ export function Editor({ opened, writes, onEnd }: EditorProps) {
       {opened === undefined && (
         <label>
           Key
-          <input {...PLAIN} value={key} onInput={(event) => setKey(event.currentTarget.value)} />
+          <input
+            {...PLAIN}
+            value={key}
+            readOnly={writes.isPending}
+            onInput={(event) => change({ key: event.currentTarget.value })}
+          />
         </label>
       )}
       <label>
@@ -44,14 +61,17 @@ export function Editor({ opened, writes, onEnd }: EditorProps) {
           rows={8}
           wrap="off"
           value={value.replace(/\r\n?/g, '\n')}
-          onInput={(event) => setValue(restoreLineBreaks(event.currentTarget.value, opened?.seen))}
+          onInput={(event) =>
+            change({ value: restoreLineBreaks(event.currentTarget.value, opened?.seen) })
+          }
+          readOnly={writes.isPending}
         />
       </label>
       <p role="status">
         {key !== '' && describeEnds('The key', key)} {describeEnds('The value', value)}{' '}
         {losesReturns && 'A change turns its carriage returns into line feeds.'}
       </p>
-      {opened?.endsAt && <p class="quiet">It keeps the rest of its TTL.</p>}
+      {opened?.hadTtl && <p class="quiet">It keeps the rest of its TTL.</p>}
       <p class="row">
         <button
           type="button"
@@ -62,7 +82,7 @@ export function Editor({ opened, writes, onEnd }: EditorProps) {
         >
           Save
         </button>
-        <button type="button" onClick={() => onEnd(null)}>
+        <button type="button" disabled={writes.isPending} onClick={() => end(null)}>
           Cancel
         </button>
       </p>

@@ -4,6 +4,7 @@ import type { Entry } from '../../../../../base/gen/gossip/v1/entries_pb.ts';
 import { onFirstClick } from '../../clicks.ts';
 import { CopyButton } from '../../copy.tsx';
 import { goTo, linkWith } from '../../place.ts';
+import { drafts } from './drafts.ts';
 import { Editor } from './editor.tsx';
 import { describeHolders } from './holders.ts';
 import { MarkedText } from './marked-text.tsx';
@@ -55,13 +56,13 @@ function Stored({
   writes,
 }: { entryKey: string } & Pick<EntryPanelProps, 'source' | 'writes'>) {
   const { client, report, state } = source;
-  const [opened, setOpened] = useState<Write | null>(null);
+  const [opened, setOpened] = useState<Write | null>(drafts.get(key) ?? null);
   const { value: found, error } = useLive(
     async (signal) => {
       const response = await client.getEntry({ node: state.name, key }, { signal });
       return { ...response, endsAt: findEnd(response.entry) };
     },
-    [state.name, key, writes?.done],
+    [state.name, key, writes?.latest],
     `${report.nodes.map(findRevision)} ${report.isDown}`,
   );
   // The form stays whatever happens to the node, so that nothing that was typed is lost.
@@ -79,6 +80,7 @@ function Stored({
     );
   }
   const seen = entry.value!;
+  const write = { key, seen, hadTtl: endsAt !== null };
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable areas must be reachable by keyboard */}
@@ -92,10 +94,10 @@ function Stored({
       <p class="row">
         {writes && !entry.owner && (
           <>
-            <button type="button" class="main" onClick={() => setOpened({ key, seen, endsAt })}>
+            <button type="button" class="main" onClick={() => setOpened(write)}>
               Edit
             </button>
-            <button type="button" onClick={onFirstClick(() => writes.make({ key, seen }))}>
+            <button type="button" onClick={onFirstClick(() => writes.make(write))}>
               Delete
             </button>
           </>

@@ -14,6 +14,9 @@ import type { Source } from './source.ts';
 import { useWrites } from './use-writes.ts';
 import { WriteStatus } from './write-status.tsx';
 
+const NO_CLOCKS =
+  'Only nodes that take their own turns have entries: start them with GOSSIP_PERIOD, or use gossip cluster.';
+
 /**
  * The view that lists and edits the entries of nodes that take their own turns. The URL has the `node` that is asked, the
  * `search` and `page` of the list, and the selected `key` or `new`. Values stay out of it, because they may be secret.
@@ -36,7 +39,7 @@ const Entries: PageView = ({ params }) => {
       ) : rights && report && state ? (
         <Browser source={{ client, report, state }} refusal={rights.putRefusal} params={params} />
       ) : (
-        <p class="quiet">{report ? explainAbsence(report) : 'Connecting to the nodes…'}</p>
+        <p class="quiet">{report ? NO_CLOCKS : 'Connecting to the nodes…'}</p>
       )}
     </div>
   );
@@ -53,7 +56,7 @@ function Browser({ source, refusal, params }: BrowserProps) {
   const { report, state } = source;
   const key = params.get('key');
   const isNew = key === null && params.has('new') && refusal === '';
-  const writes = useWrites(source, key);
+  const writes = useWrites(source, `${params.get('node')} ${key}`);
   const wanted = params.get('node') ?? state.name;
   const labels = new Map(report.nodes.map(({ name }, node) => [name, report.graph!.names[node]]));
   const options = listUp(report).map(({ name }) => [name, labels.get(name)!] as const);
@@ -75,7 +78,7 @@ function Browser({ source, refusal, params }: BrowserProps) {
         )}
         <a href={placeLink('hosts')}>Members</a>
       </div>
-      {wanted !== state.name && (
+      {wanted !== state.name && options.length > 0 && (
         <p class="wrong">
           Node <bdi>{wanted}</bdi> does not answer, so this is another node.
         </p>
@@ -101,17 +104,16 @@ function listUp({ nodes, isDown }: WatchedNodes): NodeState[] {
   return nodes.filter(({ clock }, node) => clock && !isDown[node]);
 }
 
-/** Prefers the node that the URL names, and then one that can take a write. */
+/** Prefers the node that the URL names, and then one that can take a write. If none is up, the view stays. */
 function chooseNode(report: WatchedNodes, name: string | null): NodeState | undefined {
   const up = listUp(report);
   const isWell = (state: NodeState): boolean => isReady(state) && !state.clock!.saveProblem;
-  return up.find((state) => state.name === name) ?? up.find(isWell) ?? up[0];
-}
-
-function explainAbsence({ nodes }: WatchedNodes): string {
-  return nodes.some(({ clock }) => clock)
-    ? 'No node answers. The entries appear when one does.'
-    : 'Only nodes that take their own turns have entries: start them with GOSSIP_PERIOD, or use gossip cluster.';
+  return (
+    up.find((state) => state.name === name) ??
+    up.find(isWell) ??
+    up[0] ??
+    report.nodes.find(({ clock }) => clock)
+  );
 }
 
 export default Entries;

@@ -29,7 +29,7 @@ function toParams({ search, page }: Filter) {
 
 /** Lists the keys of a node in pages. */
 export function KeyList({
-  source: { client, state },
+  source: { client, report, state },
   params,
 }: {
   source: Source;
@@ -43,7 +43,7 @@ export function KeyList({
       return { ...filter, ...(await client.listEntries(request, { signal })) };
     },
     [state.name, search, page],
-    findRevision(state),
+    `${findRevision(state)} ${report.isDown}`,
   );
   const linkTo = (key: string) =>
     linkWith('entries', params, { ...toParams(filter), key, new: null });

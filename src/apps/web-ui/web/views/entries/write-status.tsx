@@ -1,25 +1,31 @@
 import { useEffect, useRef } from 'preact/hooks';
+import type { Entry } from '../../../../../base/gen/gossip/v1/entries_pb.ts';
+import { durationText } from '../../../../../base/schema/units.ts';
 import { onFirstClick } from '../../clicks.ts';
+import { useSettled } from '../../use-settled.ts';
 import { MarkedText } from './marked-text.tsx';
-import type { Question, Write, Writes } from './use-writes.ts';
+import type { Outcome, Question, Write, Writes } from './use-writes.ts';
 
 /** Says what became of the latest write, offers to undo it, and asks the question of the next. */
 export function WriteStatus({ writes }: { writes: Writes }) {
-  const { done, problem, question } = writes;
+  const { latest, question, isPending } = writes;
+  const isSlow = useSettled(isPending && question === null, SLOW_MS) && isPending;
+  const mayUndo = latest?.undo && (!latest.write.restores || latest.undo === latest.write);
   return (
     <>
       <div class="write-status" role="status">
-        {problem !== '' && <p class="wrong">{`${problem[0].toUpperCase()}${problem.slice(1)}.`}</p>}
-        {done && (
+        {isSlow && <p>Waiting for the node…</p>}
+        {latest && (
           <p class="row">
-            <span>
-              {describeDone(done.write)} <MarkedText text={done.write.key} isOneLine />.
+            <span class={latest.problem ? 'wrong' : undefined}>
+              {describeOutcome(latest)} <MarkedText text={latest.write.key} isOneLine />
+              {latest.problem && `: ${latest.problem}`}.
             </span>
-            {!done.write.isUndo && (
+            {mayUndo && (
               <button
                 type="button"
-                aria-disabled={writes.isPending}
-                onClick={onFirstClick(() => writes.make(done.undo))}
+                aria-disabled={isPending}
+                onClick={onFirstClick(() => writes.make(latest.undo!))}
               >
                 Undo
               </button>
@@ -32,9 +38,13 @@ export function WriteStatus({ writes }: { writes: Writes }) {
   );
 }
 
-function describeDone({ value, isUndo }: Write): string {
-  if (isUndo) return 'Undid the change of';
-  return value === undefined ? 'Deleted' : 'Saved';
+/** A write that takes longer than this many milliseconds is announced. */
+const SLOW_MS = 1000;
+
+function describeOutcome({ write: { value, restores }, problem }: Outcome): string {
+  if (restores) return problem ? 'Could not undo the change of' : 'Undid the change of';
+  if (value === undefined) return problem ? 'Could not delete' : 'Deleted';
+  return problem ? 'Could not save' : 'Saved';
 }
 
 function Confirmation({ question: { write, current, answer } }: { question: Question }) {
@@ -50,12 +60,19 @@ function Confirmation({ question: { write, current, answer } }: { question: Ques
       <h2 id="confirmation">
         {verb} <MarkedText text={write.key} isOneLine /> on all nodes?
       </h2>
-      <p>{describeCurrent(write.seen, current)}</p>
+      <p>{describeCurrent(write, current)}</p>
       {current !== undefined && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable areas must be reachable by keyboard
         <pre tabIndex={0}>
-          <MarkedText text={current} />
+          <MarkedText text={current.value!} />
         </pre>
+      )}
+      {write.value !== undefined && !write.restores && (
+        <p>
+          {current?.ttl
+            ? `Your value keeps its TTL, and so expires in ${durationText(1e6 * Math.ceil(Number.parseFloat(current.ttl)))}.`
+            : 'Your value will not expire.'}
+        </p>
       )}
       <form method="dialog" class="row">
         <button type="submit" autofocus>
@@ -74,10 +91,11 @@ function Confirmation({ question: { write, current, answer } }: { question: Ques
   );
 }
 
-function describeCurrent(seen?: string, current?: string): string {
-  if (current === seen) return 'Its value is:';
+function describeCurrent({ seen, hadTtl = false }: Write, current?: Entry): string {
   if (current === undefined) return 'It has been deleted or has expired in the meantime.';
-  return seen === undefined
-    ? 'This key exists already. Its value is:'
-    : 'Its value has changed in the meantime, to:';
+  if (seen === undefined) return 'This key exists already. Its value is:';
+  if (current.value !== seen) return 'Its value has changed in the meantime, to:';
+  return hadTtl === Boolean(current.ttl)
+    ? 'Its value is:'
+    : 'Its TTL has changed in the meantime. Its value is:';
 }

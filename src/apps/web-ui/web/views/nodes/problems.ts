@@ -70,11 +70,13 @@ function describeUnwell(
 
 function describeDown(report: WatchedNodes): string {
   const down = report.graph!.names.filter((_, node) => report.isDown[node]);
-  const verb = down.length === 1 ? 'is' : 'are';
-  const fact = down.length === 0 ? 'they are not connected' : `${nameNodes(down)} ${verb} down`;
-  if (!canAgree(report)) return `The nodes cannot all agree, because ${fact}.`;
+  const state = (labels: readonly string[]): string =>
+    `${nameNodes(labels)} ${labels.length === 1 ? 'is' : 'are'} down`;
+  if (!canAgree(report))
+    return `The nodes cannot all agree, because ${down.length === 0 ? 'they are not connected' : state(down)}.`;
   const failed = listFailed(report);
-  return down.every((label) => failed.includes(label)) ? '' : `N${fact.slice(1)}.`;
+  const others = down.filter((label) => !failed.includes(label));
+  return others.length === 0 ? '' : `N${state(others).slice(1)}.`;
 }
 
 function describeCutOff(report: WatchedNodes): string {
