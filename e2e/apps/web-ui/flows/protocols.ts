@@ -126,7 +126,7 @@ function streams(
     },
     ReadHistory: {
       request: { place },
-      is: ({ messages, code }) => code === '' && text(messages[0]).includes('"lastRound"'),
+      is: ({ messages, code }) => code === '' && text(messages[0] ?? {}).includes('"lastRound"'),
     },
     // This server has no hosts.
     WatchHosts: {
