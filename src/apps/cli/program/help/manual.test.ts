@@ -44,7 +44,7 @@ test('paths resolve from any folder', () =>
     try {
       const [, manual] = /^manual +(.*)$/m.exec((await gossip('help', 'about')).stdout);
       const [, example] = /such as (.*\.yaml)/.exec((await gossip('run')).stderr);
-      const missing = await gossip('run', 'examples/networks/kite.txt');
+      const missing = await gossip('measure', 'examples/networks/kite.txt');
       const [, examples] = /copy (.*) into this folder/.exec(missing.stderr);
       assert.not.match((await gossip('run', 'examples/none.txt')).stderr, 'copy');
       for (const path of [manual, example, examples, ...(await pagesOf('swim'))])
