@@ -99,7 +99,7 @@ suite long-theory long 36 '' 'intervals from a million runs, figures of the theo
 suite_long-theory() {
   measure 'coverage of intervals, errors of tests and estimated numbers of runs, from a million runs' node e2e/analysis/statistics/coverage.ts 1000000
   measure 'coverage of intervals in 4,000 studies with `until`' node e2e/analysis/statistics/until.ts 4000
-  measure 'all studies in docs/appendix/studies, compared with the program' node scripts/studies/write.ts --check
+  measure 'all studies in examples/studies, compared with the program' node scripts/studies/write.ts --check
   measure 'published figures of rumors, clocks and averages, from thousands of runs each' env GOSSIP_RUNS=full uvu src '(schedule/clocks|engine/rumors)\.test\.ts$'
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
@@ -117,7 +117,7 @@ suite_long-audit() {
 
 suite long-libraries long 49 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
 suite_long-libraries() {
-  measure 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/simulator/real-libraries/check.ts
+  measure 'the measured cases are within their tolerances, and e2e/simulator/real-libraries/comparison/README.md has their numbers' node e2e/simulator/real-libraries/check.ts
   measure 'memberlist beside swim' node e2e/simulator/programs/memberlist.ts all
 }
 
@@ -125,7 +125,7 @@ suite long-published long 30 data 'published runs with three seeds and three wro
 suite_long-published() {
   local seed wrong
   measure 'averaging on 100 community networks, compared with published rates' node e2e/simulator/published/averaging.ts "$GOSSIP_DATA/sirocchi/open.csv"
-  measure 'published speed-ups in docs/appendix/studies, computed again' bash -c 'node scripts/studies/published.ts && git diff --exit-code scripts/studies/published.json'
+  measure 'published speed-ups in examples/studies, computed again' bash -c 'node scripts/studies/published.ts && git diff --exit-code scripts/studies/published.json'
   for seed in 1 2 3; do
     measure "published runs, seed $seed" published_ends_in 0 --seed "$seed"
   done

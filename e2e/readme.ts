@@ -24,8 +24,7 @@ const LINKED = ['bin', 'docs', 'node_modules', 'package.json', 'src'];
 
 const update = process.argv.includes('--update');
 const named = process.argv.slice(2).filter((argument) => argument !== '--update');
-// The studies of the appendix take minutes each. scripts/studies/write.ts runs them.
-const manual = globSync('docs/**/*.md').filter((file) => !file.startsWith('docs/appendix/'));
+const manual = globSync('docs/**/*.md');
 const files =
   named.length > 0
     ? named

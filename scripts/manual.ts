@@ -7,7 +7,7 @@ const PATTERNS = [
   '{README,CHANGELOG,SECURITY}.md',
   'CITATION.cff',
   'docs/**/*.{md,svg,png,gif}',
-  'examples/**/*.{md,yaml,txt,csv,ts,js,jsonc,py,go,mod,sum,rs,toml,lock}',
+  'examples/**/*.{md,svg,yaml,txt,csv,ts,js,jsonc,py,go,mod,sum,rs,toml,lock}',
   'deploy/**/*.{yaml,json,tpl,example}',
 ];
 const GENERATED_FOLDERS = /\/(target|node_modules|results)\//;

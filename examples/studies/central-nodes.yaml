@@ -1,5 +1,5 @@
 # Does it help to prefer central partners?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs:
   generate:
     family: holme-kim

@@ -1,5 +1,5 @@
 # Does averaging get faster if nodes first choose a community, then a partner in it?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs:
   generate:
     family: farz

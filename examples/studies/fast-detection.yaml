@@ -1,5 +1,5 @@
 # Can a dead node be noticed in 3 s instead of 15, and how many false alarms does that cost?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 # A rate below 0.001 needs about 9,000 node-hours to show despite a few false deaths, so this takes about 12 minutes of CPU.
 nodes: 16
 protocol: swim

@@ -1,5 +1,5 @@
 # Why do loaded servers flap, and is the WAN profile the cure?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 nodes: 32
 protocol: swim
 preset: [consul-lan, consul-wan]

@@ -1,5 +1,5 @@
 # When does flood publishing hurt a slow uplink?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 nodes: 100
 peers: 50
 protocol: gossipsub

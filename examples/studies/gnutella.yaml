@@ -1,5 +1,5 @@
 # Which strategy is fastest on a real peer-to-peer network?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs: ../gnutella.yaml
 algorithm:
   - default

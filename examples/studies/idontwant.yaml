@@ -1,5 +1,5 @@
 # How much does IDONTWANT save, and when does it cost?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 nodes: 100
 protocol: gossipsub
 preset: ethereum

@@ -1,5 +1,5 @@
 # Which settings survive a short isolation of one node?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 # The settings are dskit's. A run has one isolation and one node-hour, so a rate is also the number for each isolation.
 nodes: 12
 protocol: swim

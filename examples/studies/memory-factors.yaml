@@ -1,5 +1,5 @@
 # How strongly should a node avoid neighbors that it has already contacted?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs:
   generate:
     family: holme-kim

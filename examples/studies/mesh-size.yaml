@@ -1,5 +1,5 @@
 # Can gossipsub's mesh be smaller, to save bandwidth, without harm?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 nodes: 200
 protocol: gossipsub
 preset: ethereum

@@ -1,5 +1,5 @@
 # How much faster than the original algorithms are overdue, its two variants and timetable?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs:
   - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
   - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}

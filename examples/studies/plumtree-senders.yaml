@@ -1,5 +1,5 @@
 # Does Plumtree's tree survive many senders?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 nodes: 200
 peers: 5
 protocol: plumtree

@@ -1,5 +1,5 @@
 # Which retransmit multiplier reaches everybody?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 # Without push-pull, what is delivered is what gossip alone achieves.
 nodes: [4, 9, 32]
 protocol: swim

@@ -1,6 +1,6 @@
 # Which strategies hold up in a cluster that is already running: healthy, with a tenth of its nodes dead, or with lost messages?
 # The graphs are those of overdue.yaml, and a complete one.
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs:
   - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
   - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}

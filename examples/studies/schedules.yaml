@@ -1,5 +1,5 @@
 # Does the order of turns change which strategy is fastest?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 graphs: ../holme-kim.yaml
 algorithm: [default, default_complex_memory, betweenness_weighted]
 weightingParamA: 0

@@ -1,5 +1,5 @@
 # How much gossip crosses zones?
-# docs/appendix/studies/README.md has the method and the answer.
+# README.md has the method and the answer.
 # The settings are dskit's. Each second, one node of the cluster has an update of 200 bytes.
 nodes: [30, 90, 270]
 protocol: swim

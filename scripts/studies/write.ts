@@ -1,6 +1,6 @@
 /**
  * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: runs the studies in examples/studies, or the named
- * ones. For each, it writes a figure to docs/appendix/studies, and the answer between <!-- NAME --> and <!-- /NAME --> in its page.
+ * ones. For each, it writes a figure to the folder figures, and the answer between <!-- NAME --> and <!-- /NAME --> in its page.
  * --check writes nothing, and exits with 1 if an answer or a figure is stale. --results keeps the runs, and uses those that are there.
  */
 import assert from 'node:assert/strict';
@@ -17,7 +17,6 @@ import { answerOverdue } from './overdue.ts';
 import { answerRunningClusters } from './running-clusters.ts';
 
 const STUDIES = 'examples/studies';
-const APPENDIX = 'docs/appendix/studies';
 const CLAIMS = 'scripts/studies/published.json';
 /** Bytes of a comparison as JSON. */
 const LARGEST = 2 ** 28;
@@ -44,8 +43,8 @@ try {
 }
 
 async function writeStudy(name: string): Promise<void> {
-  const page = name === 'rollout' ? 'docs/guides/rollouts.md' : `${APPENDIX}/README.md`;
-  const figure = `${APPENDIX}/${name}.svg`;
+  const page = name === 'rollout' ? 'docs/guides/rollouts.md' : `${STUDIES}/README.md`;
+  const figure = `${STUDIES}/figures/${name}.svg`;
   const answered = await simulate(name);
   // Beside tables of speed-ups, the figure shows those, even if a list of faults makes a trend.
   const comparison = Object.hasOwn(TABLES, name) ? { ...answered, trend: undefined } : answered;

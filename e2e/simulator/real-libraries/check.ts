@@ -1,5 +1,5 @@
 // node e2e/simulator/real-libraries/check.ts: runs what was measured of real libraries. Fails if a number misses its tolerance, or
-// if docs/appendix/real-libraries.md or its CSV files have other numbers. With --update, writes them.
+// if comparison/README.md or its CSV files have other numbers. With --update, writes them.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compareCassandra, compareChitchat } from './chitchat.ts';
@@ -12,7 +12,7 @@ import { compareStreams } from './streams.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';
 
-const PAGE = 'docs/appendix/real-libraries.md';
+const PAGE = 'e2e/simulator/real-libraries/comparison/README.md';
 const COMMAND = 'node e2e/simulator/real-libraries/check.ts';
 
 const sections = [

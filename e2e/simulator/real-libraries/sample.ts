@@ -1,5 +1,5 @@
 // node e2e/simulator/real-libraries/sample.ts: runs some of the cases of check.ts. They must meet their tolerances, and give exactly
-// the numbers in docs/appendix/real-libraries.md and its CSV files.
+// the numbers in comparison/README.md and its CSV files.
 import { readFileSync } from 'node:fs';
 import { check, exitCode } from '../../../testing/report.ts';
 import { compareCassandra, compareChitchat } from './chitchat.ts';
@@ -33,7 +33,7 @@ function checkCases({ misses, csv }: Section): string[] {
 /** Checks the tables on the page too. */
 function checkWhole(section: Section): string[] {
   const rows = section.text.match(/^\|.*/gm)!;
-  return [...checkCases(section), ...findMissing('docs/appendix/real-libraries.md', rows)];
+  return [...checkCases(section), ...findMissing('e2e/simulator/real-libraries/comparison/README.md', rows)];
 }
 
 function findMissing(file: string, lines: readonly string[]): string[] {

@@ -19,7 +19,7 @@ export interface Section {
 export function casesCsv(name: string, rows: readonly Row[]): Section['csv'] {
   const records = [Object.keys(rows[0]), ...rows.map((row) => Object.values(row))];
   const text = records.map((fields) => `${fields.map(csvField).join(',')}\n`).join('');
-  return { file: `docs/appendix/real-libraries/${name}.csv`, text };
+  return { file: `e2e/simulator/real-libraries/comparison/${name}.csv`, text };
 }
 
 /** Runs `gossip run` with these flags and the seed 1. Returns a function for the mean of a column over the runs. */

@@ -1,6 +1,6 @@
 # The graphs of ../overdue.yaml, with lost messages, crashes, or a partition that heals.
 # The nodes crash before round 1, so that crashes cut off the same runs with every strategy.
-# docs/appendix/studies/README.md has the method and the answer.
+# ../README.md has the method and the answer.
 graphs:
   - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
   - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}

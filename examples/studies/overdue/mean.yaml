@@ -1,5 +1,5 @@
 # The graphs of ../overdue.yaml, on which the nodes compute the mean of random values.
-# docs/appendix/studies/README.md has the method and the answer.
+# ../README.md has the method and the answer.
 graphs:
   - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
   - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}

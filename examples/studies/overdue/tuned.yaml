@@ -1,6 +1,6 @@
 # The graphs of ../overdue.yaml and two more, with 24 settings of the original algorithms.
 # Choose the fastest setting for a graph with seed 2, and read its rounds with seed 1.
-# docs/appendix/studies/README.md has the method and the answer.
+# ../README.md has the method and the answer.
 graphs:
   - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
   - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}

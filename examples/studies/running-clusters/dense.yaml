@@ -1,5 +1,5 @@
 # The complete graph of ../running-clusters.yaml with a tenth of its nodes dead, also after ten times as many rounds.
-# docs/appendix/studies/README.md has the method and the answer.
+# ../README.md has the method and the answer.
 graphs:
   - generate: {family: complete, nodeCount: 100, seed: 1}
 algorithm: [default, untold, untold_betweenness, overdue, overdue_reach, overdue_betweenness]

@@ -1,5 +1,5 @@
 # What is left of the gain of memory after many rounds without news?
-# docs/appendix/studies/README.md has the method and the answer.
+# ../README.md has the method and the answer.
 graphs:
   - generate: {family: random-regular, nodeCount: 100, degree: 8, seed: 1}
 algorithm:

@@ -55,7 +55,7 @@ test('frames have the sizes of go-libp2p-pubsub', () => {
   assert.equal([127, 128, 16_383, 16_384].map(frames.varint), [1, 2, 2, 3]);
 });
 
-// Measured with go-libp2p-pubsub 0.19.0 at 50 ms. docs/appendix/real-libraries.md has all rows, with more runs.
+// Measured with go-libp2p-pubsub 0.19.0 at 50 ms. e2e/simulator/real-libraries/comparison/README.md has all rows, with more runs.
 for (const [name, changes, measured] of [
   ['the defaults', {}, [124.1, 5.41, 1977, 7.37]],
   ['the preset ethereum', { parameters: gossipsub.presets.ethereum }, [117.5, 6.59, 2242, 8.55]],
