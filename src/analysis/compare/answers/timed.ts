@@ -33,6 +33,7 @@ import {
 } from '../../answer/format.ts';
 import { MISS_TOLERANCE } from '../data/claim.ts';
 import { nameAmong } from '../data/distinguish/row-names.ts';
+import { explainStalledTimes } from '../data/ends.ts';
 import { estimateText } from '../data/estimate.ts';
 import { durationSentences } from '../data/kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../data/pooled.ts';
@@ -238,6 +239,7 @@ export const TIMED_PRESENTATION: Presentation<TimedOutcomeRow> = {
       ...warnings(
         'partial',
         isPartial('delivered') && !rows.every(isCompleteIfPublished) && PARTIAL_MEANS_NOTE,
+        explainStalledTimes(rows),
       ),
       ...explanations(
         'partial',
@@ -324,9 +326,10 @@ function listDeliveryTexts(row: OutcomeRow): string[] {
     findSurvivorGap(row) === 0
       ? ''
       : ` to the nodes that are up (${percentText(knownMean(row, 'delivered_to_survivors').value!)} to all survivors),`;
+  const counted = row.stalled ? ` (${row.runs - row.stalled.runs} of ${row.runs} runs)` : '';
   const when = lacksTimes(row)
     ? 'by the end of the run'
-    : `in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}`;
+    : `in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}${counted}`;
   const text = `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} ${when}`;
   return [
     `${text}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`,

@@ -14,7 +14,8 @@ import {
 import type { RunOutcome } from '../../../simulator/record/outcomes.ts';
 import { isLive } from './late-runs.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import { isStalledFor, outcomeIn } from './statistic.ts';
+import { withoutStalled } from './stalled.ts';
+import { outcomeIn } from './statistic.ts';
 
 /**
  * The comparison of an outcome between a sample and the baseline. The p-value and the interval are corrected for
@@ -89,14 +90,6 @@ export function computeContrast(
     means,
     isSame: pairs?.[0].every((run, i) => isSameRun(run, pairs[1][i], outcome)) ?? false,
   };
-}
-
-/** Returns a sample with only the runs that tell something about an outcome, which may be none. */
-export function withoutStalled(
-  sample: Sample,
-  outcome: Parameters<typeof isStalledFor>[0],
-): Sample {
-  return { ...sample, runs: sample.runs.filter((run) => !isStalledFor(outcome, run, sample)) };
 }
 
 type TwoRunLists = readonly [baseline: readonly ComparedRun[], sample: readonly ComparedRun[]];

@@ -87,6 +87,15 @@ export function cutOffSentences(rows: readonly RunCounts[]): string[] {
   return [...(cutOff > 0 ? [included] : []), ...(stalled > 0 ? [leftOut] : [])];
 }
 
+/** Returns a sentence that explains the stalled runs of timed rows, or false if there are none. */
+export function explainStalledTimes(rows: readonly RunCounts[]): string | false {
+  const { runs, stalled } = sumRunCounts(rows);
+  return (
+    stalled > 0 &&
+    `The mean times leave out ${stalled} of ${runs} runs that reached fewer than half of the nodes.`
+  );
+}
+
 /**
  * Returns a hint for runs with crashes that hit the round limit in an earlier version of Gossip. That version let runs
  * continue even after nodes were permanently cut off.

@@ -34,14 +34,8 @@ import {
   poolsRuns,
   readDeliveries,
 } from './pooled.ts';
-import {
-  countedRuns,
-  isDetection,
-  measuredIn,
-  outcomeBounds,
-  type Statistic,
-  valuesIn,
-} from './statistic.ts';
+import { countedRuns } from './stalled.ts';
+import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import { hasTrait, isPlainDelivery } from './traits.ts';
 
 /** A value with its 95 % confidence interval. */

@@ -14,7 +14,8 @@ import { bonferroniLevel, differenceProbability, haveSameDraws } from './contras
 import { estimate } from './estimate.ts';
 import { outlierShare, pooledInterval } from './pooled.ts';
 import type { Sample } from './samples.ts';
-import { countedRuns, type Statistic, valuesIn } from './statistic.ts';
+import { countedRuns } from './stalled.ts';
+import { type Statistic, valuesIn } from './statistic.ts';
 
 /** The ratio of a statistic between two lists of samples. */
 export interface Ratio {

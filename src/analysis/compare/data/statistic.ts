@@ -22,12 +22,12 @@ import {
   TIMED_OUTCOME_LIST,
   UNRESERVED,
 } from '../../../simulator/record/outcomes.ts';
-import { hasStalled } from '../../../simulator/record/stalled.ts';
 import { outcomesOfProtocol } from '../../../simulator/record/timed-outcomes.ts';
 import type { Experiment, StatisticKind } from './claim.ts';
 import { extendToWholeGraph } from './left-out.ts';
 import { countExpected } from './pooled.ts';
 import type { ComparedRun, Sample } from './samples.ts';
+import { countedRuns, isStalledFor } from './stalled.ts';
 import { hasTrait, type StatisticOutcome } from './traits.ts';
 
 /** An outcome together with the way it is summarized over runs. Plain JSON. */
@@ -306,25 +306,6 @@ export function isShareReachingAll({ subject, kind }: Statistic): boolean {
 /** Checks whether an outcome is empty in a run in which no node came back, or none lacked an item. */
 export function isAboutReturns(statistic: Statistic): boolean {
   return statistic.subject === 'holdings' || hasTrait(statistic, 'per restart');
-}
-
-/** Whether a run tells nothing about an outcome, because that is a time, and the rumor could not spread. */
-export function isStalledFor(
-  { dimension, missing }: Pick<Statistic, 'dimension' | 'missing'>,
-  run: ComparedRun,
-  { settings }: Experiment,
-): boolean {
-  // The other times are missing in such a run anyway.
-  return dimension === 'rounds' && missing?.policy === 'censored' && hasStalled(run, settings);
-}
-
-/** Returns the runs that an outcome is summarized over. Stalled ones stay only if no other is left. */
-export function countedRuns(
-  experiment: Experiment,
-  outcome: Pick<Statistic, 'dimension' | 'missing'>,
-): readonly ComparedRun[] {
-  const counted = experiment.runs.filter((run) => !isStalledFor(outcome, run, experiment));
-  return counted.length > 0 ? counted : experiment.runs;
 }
 
 /**

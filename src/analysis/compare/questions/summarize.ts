@@ -11,7 +11,6 @@ import {
   type OutcomeName,
   type RunOutcome,
 } from '../../../simulator/record/outcomes.ts';
-import { hasStalled } from '../../../simulator/record/stalled.ts';
 import type { PartialRunRow } from '../../../simulator/results/index.ts';
 import type { Experiment } from '../data/claim.ts';
 import { type Estimate, estimate, measuredPart } from '../data/estimate.ts';
@@ -25,6 +24,7 @@ import {
 import { parseStatistic } from '../data/parse-statistic.ts';
 import { countUnpublished, type Unpublished } from '../data/pooled.ts';
 import type { ComparedRun, Sample } from '../data/samples.ts';
+import { withoutStalled } from '../data/stalled.ts';
 import { defaultStatistic, statisticName, valuesIn } from '../data/statistic.ts';
 
 /** The fields of a run that a summary needs. */
@@ -78,7 +78,7 @@ export interface RunsSummary {
   readonly cutOff?: number;
   /**
    * The runs in which the rumor could not spread, and how many of them are among `cutOff`. The statistics of rounds
-   * leave them out. Absent if there are none.
+   * and the mean delivery times leave them out. Absent if there are none.
    */
   readonly stalled?: { readonly runs: number; readonly cutOff: number };
   /**
@@ -221,9 +221,9 @@ function summarizeOutcomes(
     findSourceDown(runs, rumorValue((experiments[0].settings.aggregate ?? 'minimum') as Aggregate));
   const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
-  const stalled = experiments.flatMap(({ runs, settings }) =>
-    num_rounds ? runs.filter((run) => hasStalled(run, settings)) : [],
-  );
+  const speed = num_rounds ? OUTCOME.num_rounds : OUTCOME.mean_ms;
+  const counted = experiments.flatMap((experiment) => withoutStalled(experiment, speed).runs);
+  const stalled = estimates[statisticName(speed)] ? runs.length - counted.length : 0;
   const split = experiments
     .filter(({ timedKind }) => timedKind?.views)
     .flatMap((experiment) => experiment.runs.map((run) => readEnding(experiment, run)))
@@ -234,8 +234,8 @@ function summarizeOutcomes(
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
     ...(cutOff > 0 && { cutOff }),
-    ...(stalled.length > 0 && {
-      stalled: { runs: stalled.length, cutOff: stalled.filter((run) => run.cut_off).length },
+    ...(stalled > 0 && {
+      stalled: { runs: stalled, cutOff: cutOff - counted.filter((run) => run.cut_off).length },
     }),
     meanRounds: num_rounds?.mean ?? null,
     interval: num_rounds?.interval ?? null,

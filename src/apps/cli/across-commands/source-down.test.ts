@@ -76,6 +76,17 @@ for (const [fate, crash] of [
   });
 }
 
+// Without node 0, node 16 reaches at most four others.
+for (const protocol of ['flood', 'push-pull --period 100ms']) {
+  test(`a run whose source is cut off does not lower the mean time of ${protocol}`, async () => {
+    const { rows, stdout } = await simulate(`--protocol ${protocol} --source 16 --crash 0.3@0s`);
+    const spread = rows.filter(({ delivered }) => delivered >= 0.5);
+    const time = mean(spread.map(({ mean_ms }) => Number(mean_ms)));
+    assert.match(stdout, `in a mean time of ${Math.round(time)} `);
+    assert.match(stdout, `leave out ${60 - spread.length} of 60 runs`);
+  });
+}
+
 test('a source that is always down has no time, meets no limit, and starts no search', () =>
   inFolder({}, async (folder) => {
     const flags = '--start source --source 0 --crash name=0@1 --seed 1'.split(' ');

@@ -38,7 +38,6 @@ export const TIMED: Kind<Timed<Sample>> = {
     samples.some(({ timedKind }) => timedKind.views) ? mainOutcomes(samples) : undefined,
   speedOf: (samples) => mainOutcomes(samples).ranked,
   typicalOutcomes,
-  // With a constant latency, all runs often have the same value, so the test must handle zero variance.
   describeCandidate(samples) {
     const { isWithoutItems, isBroadcast, views } = samples[0].timedKind;
     const toSurvivors = hasOutcome(samples[0], 'delivered_to_survivors')
