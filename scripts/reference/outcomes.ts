@@ -14,22 +14,39 @@ import { code, table, text } from './markdown.ts';
 
 const spellCode: Spelling = (setting) => spellYaml(setting).replaceAll('"', '`');
 
+/** The page's introduction explains these words. */
 const SUMMARIES = {
   mean: 'mean',
-  interval: 'mean with interval',
-  pooled: '[pooled, with interval](../concepts/statistics.md#delivery-times)',
-  maximum: 'largest in any run',
-  rate: '[rate with interval](../concepts/statistics.md#rates-of-false-alarms)',
-  censored: 'mean with interval, median',
+  interval: 'interval',
+  pooled: 'pooled',
+  maximum: 'largest',
+  rate: 'rate',
+  censored: 'interval, median',
 };
 
-/** Short definitions of the outcomes that differ from an earlier row only in a share or a statistic. */
+/** If this many outcomes of a section exist under the same condition, they get a table that states it once. */
+const MIN_GROUP_OUTCOMES = 4;
+
+/** Short definitions of the outcomes that differ little from an earlier row, or that a guide defines. */
 const VARIANTS: Partial<Record<OutcomeName, string>> = {
   t90: 'like `t50`, for 90 %',
   t99: 'like `t50`, for 99 %',
   time90: 'like `time50`, for 90 %',
   time99: 'like `time50`, for 99 %',
   time100: 'like `time50`, for all nodes',
+  sum_down: 'like `sum_up`, for the nodes that are down',
+  p90_ms: 'like `p50_ms`, but the 90th percentile',
+  p99_ms: 'like `p50_ms`, but the 99th percentile',
+  max_ms: 'like `p50_ms`, but the longest time',
+  max_hops: 'like `hops`, but the largest number for each item',
+  queued_at_last: 'like `queued_midway`, but when the last item is published',
+  p50_ms: "mean over items of each item's median time to delivery, among the nodes that it reached",
+  later_duplicates: 'like `duplicates`, without the first item; empty if there is only one',
+  first_duplicates: 'like `duplicates`, for the first item only',
+  is_late:
+    'whether the run was [late](../guides/live-runs.md#late-runs), because a host was too busy',
+  first_suspect_ms: 'like `first_dead_ms`, until the first suspicion',
+  all_dead_ms: 'like `first_dead_ms`, until no running node has the node in its view',
   delivery_p90_ms: 'like `delivery_p50_ms`, but the 90th percentile',
   delivery_p99_ms: 'like `delivery_p50_ms`, but the 99th percentile',
   delivery_max_ms: 'like `delivery_p50_ms`, but the longest time',
@@ -52,17 +69,17 @@ export function outcomesPage(): string[] {
   return [
     '# Outcomes',
     'An outcome is a number that one run measures. Each outcome is a column of [`runs.csv`](results.md). In\n[comparisons](../guides/comparisons.md), you can pass its name to `--outcome`, `--require` and `--minimize`.',
-    'If answers show an outcome under another heading, that heading follows its name in parentheses. "Better" says which direction\nwins a comparison, and "over runs" says how the runs are [summarized](../concepts/statistics.md). "Exists with" names the settings\nor the kind of protocol that a simulation needs to have the outcome.',
+    'If answers show an outcome under another heading, that heading follows its name in parentheses. "Better" says which direction\nwins a comparison. "Over runs" says how the runs are [summarized](../concepts/statistics.md): `interval` is a mean with a confidence\ninterval, and [`pooled`](../concepts/statistics.md#delivery-times) values and a\n[`rate`](../concepts/statistics.md#rates-of-false-alarms) have an interval too.',
     '## Simulations in rounds',
     'The outcomes `t50` to `t99` and `time50` to `time100` are empty if the run ends before that share of the nodes holds the final\nvalue.',
-    outcomesTable(OUTCOMES),
-    'In a synchronous round, all nodes use the values that they had at its start. Several exchanges can then bring a node the same\nvalue, and each of them is `useful`, so a rumor can have more useful exchanges than there are nodes. A custom protocol\ndefines with `isNews` which exchanges are useful.',
+    ...outcomeBlocks(OUTCOMES),
+    'In a synchronous round, several exchanges can bring a node the same value, so a rumor can have more `useful` exchanges than there\nare nodes. A custom protocol defines with `isNews` which exchanges are useful.',
     '## Timed simulations',
     '[Timed simulations](../concepts/time.md#which-nodes-count) explains which nodes count, and how\n[missing and superseded items](../concepts/time.md#delivery-times-and-load) enter the delivery times. A delivery time is empty if\nnothing was delivered, and a `delivery_` quantile is empty if too many deliveries are missing. A rate is empty if the run ends at\ntime 0.',
     'A timed protocol adds a column `bytes_per_s_KIND` for each kind of message that it declares, and one for each of its counters.\n[Protocols and strategies](protocols.md) lists those of the built-in protocols.',
     ...SECTIONS.flatMap((section) => [
       `### ${section}`,
-      outcomesTable(TIMED_OUTCOME_LIST.filter((outcome) => sectionOf(outcome) === section)),
+      ...outcomeBlocks(TIMED_OUTCOME_LIST.filter((outcome) => sectionOf(outcome) === section)),
     ]),
   ];
 }
@@ -82,16 +99,44 @@ function labelOf({ name, heading, summary }: RunOutcome): string {
   return shown.replace(/[ -]/g, '_') === name ? code(name) : `${code(name)} (${shown})`;
 }
 
-function outcomesTable(outcomes: readonly RunOutcome[]): string {
-  return table(
-    ['outcome', 'definition', 'unit', 'better', 'over runs', 'exists with'],
-    outcomes.map((outcome) => [
-      labelOf(outcome),
-      VARIANTS[outcome.name] ?? text(outcome.definition),
-      outcome.unit,
-      outcome.lessIsBetter === null ? '-' : outcome.lessIsBetter ? 'less' : 'more',
-      outcome.summary ? SUMMARIES[outcome.summary.kind] : '-',
-      render(outcome.existsWith ?? 'always', spellCode),
-    ]),
+function conditionOf({ existsWith }: RunOutcome): string {
+  return render(existsWith ?? 'always', spellCode);
+}
+
+function defineOutcome(outcome: RunOutcome): string {
+  const inRounds = OUTCOMES.find(({ name }) => name === outcome.name);
+  if (inRounds !== outcome && inRounds?.definition === outcome.definition) return 'as in rounds';
+  return VARIANTS[outcome.name] ?? text(outcome.definition);
+}
+
+function cellsOf(outcome: RunOutcome): string[] {
+  return [
+    labelOf(outcome),
+    defineOutcome(outcome),
+    outcome.unit,
+    outcome.lessIsBetter === null ? '-' : outcome.lessIsBetter ? 'less' : 'more',
+    outcome.summary ? SUMMARIES[outcome.summary.kind] : '-',
+  ];
+}
+
+/** Returns a table for each condition that several outcomes share, and one for the remaining outcomes. */
+function outcomeBlocks(outcomes: readonly RunOutcome[]): string[] {
+  const head = ['outcome', 'definition', 'unit', 'better', 'over runs'];
+  const groups = [...Map.groupBy(outcomes, conditionOf)].filter(
+    ([, members]) => members.length >= MIN_GROUP_OUTCOMES,
   );
+  const others = outcomes.filter((outcome) =>
+    groups.every(([, members]) => !members.includes(outcome)),
+  );
+  return [
+    ...groups.flatMap(([condition, members]) => [
+      condition === 'always' ? 'In every simulation:' : `With ${condition}:`,
+      table(head, members.map(cellsOf)),
+    ]),
+    groups.length > 0 && others.length > 0 ? 'Under other conditions:' : '',
+    table(
+      [...head, 'exists with'],
+      others.map((outcome) => [...cellsOf(outcome), conditionOf(outcome)]),
+    ),
+  ];
 }

@@ -10,6 +10,14 @@ import {
 } from '../../src/apps/cli/plugins/catalog.ts';
 import { code, sentence, table, text } from './markdown.ts';
 
+/** Short summaries of the strategies that differ from an earlier row only in their centrality. */
+const VARIANTS: Record<string, string> = {
+  eigenvector_weighted: 'the same with the eigenvector centrality',
+  hub_score_weighted: 'the same with the HITS hub score',
+  eigenvector_community_probabilities: 'the same with the eigenvector centrality',
+  hub_score_community_probabilities: 'the same with the HITS hub score',
+};
+
 /** Returns the blocks of the page. */
 export async function protocolsPage(): Promise<string[]> {
   const protocols = await listProtocols([]);
@@ -44,22 +52,12 @@ export async function protocolsPage(): Promise<string[]> {
       ['strategy', 'what it does', 'each node must know', 'parameters (default)'],
       strategies.map(({ name, summary, knows, parameters }) => [
         code(name),
-        text(summary),
+        VARIANTS[name] ?? text(summary),
         knows,
         text(Object.entries(parameters).map(describeStrategyParameter).join(', ')),
       ]),
     ),
-    `Every strategy except ${withoutMemory.join(', ')} has two\nvariants with memory, which multiply the weights of previous partners by\n\`priorPartnerFactor\` (from 0 to 1, default 0.5). Add a suffix to the name, as in \`default_memory\`:`,
-    table(
-      ['suffix', 'what it does'],
-      [
-        ['`_memory`', "lowers a neighbor's weight once, at the first contact of a run"],
-        [
-          '`_complex_memory`',
-          "lowers a neighbor's weight at each contact, and restores all weights when the node's value changes",
-        ],
-      ],
-    ),
+    `Every strategy except ${withoutMemory.join(', ')} has two\nvariants with [memory](../guides/strategies.md#memory), whose names end in \`_memory\` and \`_complex_memory\`. They also have the\nparameter \`priorPartnerFactor\` (from 0 to 1, default 0.5).`,
   ];
 }
 
