@@ -2,19 +2,20 @@ import type { GetEntryResponse } from '../../../../../base/gen/gossip/v1/cluster
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
+import { mapLabels } from '../nodes/names.ts';
 
 /** Says which nodes have the write that is shown. It accounts for all members, also those that could not be asked. */
 export function describeHolders(
   { same, behind, ahead }: Pick<GetEntryResponse, 'same' | 'behind' | 'ahead'>,
-  { nodes, members, graph }: WatchedNodes,
+  report: WatchedNodes,
 ): { sentence: string; groups: { title: string; names: string[] }[] } {
-  const labels = new Map(nodes.map(({ name }, node) => [name, graph!.names[node]]));
+  const labels = mapLabels(report);
   const asked = new Set([...same, ...behind, ...ahead]);
   const others = Object.entries({
     behind,
     'with a later write': ahead,
     'without an answer': [...labels.keys()].filter((name) => !asked.has(name)),
-    'not watched': members.map(({ name }) => name).filter((name) => !labels.has(name)),
+    'not watched': report.members.map(({ name }) => name).filter((name) => !labels.has(name)),
   }).filter(([, names]) => names.length > 0);
   const total = others.reduce((sum, [, names]) => sum + names.length, same.length);
   const counts = others.map(([state, names]) => `, ${count(names.length)} ${state}`).join('');

@@ -5,6 +5,7 @@ import { isReady } from '../../../../../node/state.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Select } from '../../select.tsx';
 import { useCluster } from '../nodes/cluster-controls.tsx';
+import { mapLabels } from '../nodes/names.ts';
 import { describeTrouble } from '../nodes/problems.ts';
 import { Problems } from '../nodes/screen.tsx';
 import { useWatched } from '../nodes/use-watched.ts';
@@ -58,7 +59,7 @@ function Browser({ source, refusal, params }: BrowserProps) {
   const isNew = key === null && params.has('new') && refusal === '';
   const writes = useWrites(source, `${params.get('node')} ${key}`);
   const wanted = params.get('node') ?? state.name;
-  const labels = new Map(report.nodes.map(({ name }, node) => [name, report.graph!.names[node]]));
+  const labels = mapLabels(report);
   const options = listUp(report).map(({ name }) => [name, labels.get(name)!] as const);
   return (
     <>

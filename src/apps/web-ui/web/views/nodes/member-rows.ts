@@ -1,5 +1,6 @@
 import type { Member } from '../../../../../base/gen/gossip/v1/members_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { indexDrawn } from './names.ts';
 
 /** A member, with what the server knows of it beyond the list. */
 export interface MemberRow {
@@ -14,9 +15,9 @@ export interface MemberRow {
 }
 
 /** Lists the members, those that need attention first. */
-export function listMemberRows({ members, nodes, isDown, graph }: WatchedNodes): MemberRow[] {
-  const { names } = graph!;
-  const indexes = new Map(names.map((label, node) => [nodes[node]?.name ?? label, node]));
+export function listMemberRows(report: WatchedNodes): MemberRow[] {
+  const { members, nodes, isDown, graph } = report;
+  const indexes = indexDrawn(report);
   const rows = members.map((member) => {
     const node = indexes.get(member.name) ?? -1;
     const clock = isDown[node] ? undefined : nodes[node]?.clock;
@@ -26,7 +27,7 @@ export function listMemberRows({ members, nodes, isDown, graph }: WatchedNodes):
       'cannot save': clock?.saveProblem,
     }).flatMap(([mark, applies]) => (applies ? mark : []));
     const isWell = ['alive', 'left'].includes(member.status) && marks.length === 0;
-    return { member, label: names[node] ?? member.name, node, marks, isWell };
+    return { member, label: graph!.names[node] ?? member.name, node, marks, isWell };
   });
   return rows.sort((a, b) => Number(a.isWell) - Number(b.isWell));
 }

@@ -16,6 +16,7 @@ import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 import { listCutOff } from './cut-off.ts';
 import { countUnwatchedFailures } from './member-rows.ts';
+import { indexDrawn } from './names.ts';
 import { findShownWrite, nameSubject } from './spread.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -243,15 +244,15 @@ export interface Neighbor {
 
 /** Identifies the neighbors of a node, in their order. */
 export function nameNeighbors(
-  { nodes, isDown, graph }: WatchedNodes,
+  report: WatchedNodes,
   of: number,
 ): Pick<Neighbor, 'name' | 'node' | 'note'>[] {
-  const { names } = graph!;
-  const indexes = new Map(names.map((label, node) => [nodes[node]?.name ?? label, node]));
+  const { nodes, isDown, graph } = report;
+  const indexes = indexDrawn(report);
   return nodes[of].neighbors.map(({ name }) => {
     const node = indexes.get(name) ?? -1;
     const note = nodes[node] === undefined ? 'not seen' : isDown[node] ? 'down' : '';
-    return { name: names[node] ?? name, node, note };
+    return { name: graph!.names[node] ?? name, node, note };
   });
 }
 
