@@ -31,10 +31,3 @@ export function listMemberRows(report: WatchedNodes): MemberRow[] {
   });
   return rows.sort((a, b) => Number(a.isWell) - Number(b.isWell));
 }
-
-/** Counts the members that have failed, and of which the server has no state. */
-export function countUnwatchedFailures(report: WatchedNodes): number {
-  return listMemberRows(report).filter(
-    ({ member, node }) => member.status === 'failed' && report.nodes[node] === undefined,
-  ).length;
-}

@@ -15,7 +15,6 @@ import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 import { listCutOff } from './cut-off.ts';
-import { countUnwatchedFailures } from './member-rows.ts';
 import { indexDrawn } from './names.ts';
 import { findShownWrite, nameSubject } from './spread.ts';
 
@@ -193,7 +192,10 @@ function describeCall({ initiator, partner, hasFailed }: Flash, labels: readonly
 /** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
 function describeNodes(report: WatchedNodes, holdingText: string): string {
   const { nodes, isDown, graph, addressCount } = report;
-  const failed = countUnwatchedFailures(report);
+  const watched = indexNames(nodes);
+  const failed = report.members.filter(
+    ({ name, status }) => status === 'failed' && !watched.has(name),
+  ).length;
   const down = isDown.filter(Boolean).length;
   const unwatched = graph!.names.length - nodes.length;
   // The graph has only neighbors, which with zones or many members are not all.

@@ -1,12 +1,13 @@
 /** Says what is wrong with node services. */
 
+import { capitalized } from '../../../../../analysis/answer/format.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { indexNames } from '../../../../../node/state.ts';
 import { findComponents } from '../../../node-components.ts';
 import { count } from '../../format.ts';
 import { shortName } from '../../graph/names.ts';
 import { listCutOff } from './cut-off.ts';
-import { listMemberRows } from './member-rows.ts';
+import { mapLabels } from './names.ts';
 
 export interface Trouble {
   /** In plain words, the most important first. */
@@ -27,9 +28,7 @@ export function describeTrouble(report: WatchedNodes): Trouble {
     isDown[node] ? [] : strategyProblem,
   );
   const problems = [
-    [describeFailed(report), describeDown(report), describeCutOff(report)]
-      .filter(Boolean)
-      .join(' '),
+    describeMissing(report),
     ...describeUnwell(report, 'saveProblem', 'cannot save'),
     ...describeUnwell(report, 'readinessProblem', 'cannot serve entries yet'),
     silent.size > 0 ? `Calls to ${nameNodes([...silent])} fail.` : '',
@@ -41,18 +40,28 @@ export function describeTrouble(report: WatchedNodes): Trouble {
   };
 }
 
+/** Names the nodes that have failed, are down or are cut off. */
+function describeMissing(report: WatchedNodes): string {
+  const failed = listFailed(report);
+  const cutOff = listCutOff(report).map((node) => report.graph!.names[node]);
+  const clauses = [
+    toClause(failed, 'has failed', 'have failed'),
+    describeDown(report, failed),
+    toClause(cutOff, 'is cut off', 'are cut off'),
+  ];
+  return clauses
+    .filter(Boolean)
+    .map((clause) => `${capitalized(clause)}.`)
+    .join(' ');
+}
+
 /** In a graph, a node that has failed is simply down. */
 function listFailed(report: WatchedNodes): string[] {
   if (!report.nodes.some(({ clock }) => clock?.members)) return [];
-  return listMemberRows(report)
-    .filter(({ member }) => member.status === 'failed')
-    .map(({ label }) => label);
-}
-
-function describeFailed(report: WatchedNodes): string {
-  const failed = listFailed(report);
-  if (failed.length === 0) return '';
-  return `N${nameNodes(failed).slice(1)} ${failed.length === 1 ? 'has' : 'have'} failed.`;
+  const labels = mapLabels(report);
+  return report.members
+    .filter(({ status }) => status === 'failed')
+    .map(({ name }) => labels.get(name) ?? name);
 }
 
 /** Names the nodes that are up and have a kind of problem, with the reason of the first. */
@@ -65,24 +74,14 @@ function describeUnwell(
   if (unwell.length === 0) return [];
   const subject = nameNodes(unwell.map((node) => graph!.names[node]));
   const whose = unwell.length > 1 ? ' The first says' : ' It says';
-  return [`N${subject.slice(1)} ${what}.${whose}: ${nodes[unwell[0]].clock![field]}.`];
+  return [`${capitalized(subject)} ${what}.${whose}: ${nodes[unwell[0]].clock![field]}.`];
 }
 
-function describeDown(report: WatchedNodes): string {
+function describeDown(report: WatchedNodes, failed: readonly string[]): string {
   const down = report.graph!.names.filter((_, node) => report.isDown[node]);
-  const state = (labels: readonly string[]): string =>
-    `${nameNodes(labels)} ${labels.length === 1 ? 'is' : 'are'} down`;
-  if (!canAgree(report))
-    return `The nodes cannot all agree, because ${down.length === 0 ? 'they are not connected' : state(down)}.`;
-  const failed = listFailed(report);
-  const others = down.filter((label) => !failed.includes(label));
-  return others.length === 0 ? '' : `N${state(others).slice(1)}.`;
-}
-
-function describeCutOff(report: WatchedNodes): string {
-  const labels = listCutOff(report).map((node) => report.graph!.names[node]);
-  if (labels.length === 0) return '';
-  return `N${nameNodes(labels).slice(1)} ${labels.length === 1 ? 'is' : 'are'} cut off.`;
+  const state = (labels: readonly string[]): string => toClause(labels, 'is down', 'are down');
+  if (canAgree(report)) return state(down.filter((label) => !failed.includes(label)));
+  return `the nodes cannot all agree, because ${state(down) || 'they are not connected'}`;
 }
 
 /** False only if it is certain that the minimum cannot reach some node that is up. */
@@ -114,6 +113,12 @@ function listFailedCalls({ nodes, isDown, graph }: WatchedNodes) {
         return { partner, isToDown: isDown[node], text };
       }),
     );
+}
+
+/** Returns "node 7 is down" or "nodes 7 and 9 are down". Without names, it returns an empty string. */
+function toClause(names: readonly string[], singular: string, plural: string): string {
+  if (names.length === 0) return '';
+  return `${nameNodes(names)} ${names.length === 1 ? singular : plural}`;
 }
 
 /** Returns "node 7" or "nodes 7 and 9". Without the noun, a name could pass for a count. */
