@@ -12,3 +12,11 @@ export function useSettled<T>(value: T, delayMs: number): T {
   }, [value, delayMs]);
   return settled;
 }
+
+/** A call that takes longer than this many milliseconds is announced. */
+const SLOW_MS = 1000;
+
+/** Tells whether a call has been pending for so long that the user should be told. */
+export function useSlow(isPending: boolean): boolean {
+  return useSettled(isPending, SLOW_MS) && isPending;
+}

@@ -2,14 +2,14 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Entry } from '../../../../../base/gen/gossip/v1/entries_pb.ts';
 import { durationText } from '../../../../../base/schema/units.ts';
 import { onFirstClick } from '../../clicks.ts';
-import { useSettled } from '../../use-settled.ts';
+import { useSlow } from '../../use-settled.ts';
 import { MarkedText } from './marked-text.tsx';
 import type { Outcome, Question, Write, Writes } from './use-writes.ts';
 
 /** Says what became of the latest write, offers to undo it, and asks the question of the next. */
 export function WriteStatus({ writes }: { writes: Writes }) {
   const { latest, question, isPending } = writes;
-  const isSlow = useSettled(isPending && question === null, SLOW_MS) && isPending;
+  const isSlow = useSlow(isPending && question === null);
   const mayUndo = latest?.undo && (!latest.write.restores || latest.undo === latest.write);
   return (
     <>
@@ -37,9 +37,6 @@ export function WriteStatus({ writes }: { writes: Writes }) {
     </>
   );
 }
-
-/** A write that takes longer than this many milliseconds is announced. */
-const SLOW_MS = 1000;
 
 function describeOutcome({ write: { value, restores }, problem }: Outcome): string {
   if (restores) return problem ? 'Could not undo the change of' : 'Undid the change of';

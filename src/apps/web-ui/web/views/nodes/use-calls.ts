@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { errorText } from '../../calls/use-request.ts';
-import { useSettled } from '../../use-settled.ts';
+import { useSlow } from '../../use-settled.ts';
 import type { Trouble } from './problems.ts';
 
 /** The visitor's calls that act on node services. `Trouble` is that of the latest call. */
@@ -14,8 +14,6 @@ export interface Calls extends Trouble {
   ): Promise<Response | null>;
 }
 
-/** A call that takes longer than this many milliseconds is announced. */
-const SLOW_MS = 1000;
 const NO_TROUBLE: Trouble = { problems: [], details: [] };
 
 /**
@@ -27,7 +25,7 @@ export function useCalls({ isDown }: WatchedNodes, selected: string | null): Cal
   const [trouble, setTrouble] = useState(NO_TROUBLE);
   const [pending, setPending] = useState(0);
   const isPending = pending > 0;
-  const isSlow = useSettled(isPending, SLOW_MS) && isPending;
+  const isSlow = useSlow(isPending);
   // A call that failed is out of date once the report says which nodes are down, or another node is selected.
   useEffect(() => setTrouble(NO_TROUBLE), [isDown.join(), selected]);
 
