@@ -12,12 +12,11 @@ import type { Entry } from '../../../base/gen/gossip/v1/entries_pb.ts';
 import { type NodeClient, SHORT_DEADLINE } from '../../../node/client.ts';
 import { isReady } from '../../../node/state.ts';
 import { readStatus } from '../../../server/caller.ts';
-import { foldForSearch } from '../search.ts';
+import { ENTRIES_PER_PAGE, foldForSearch } from '../search.ts';
 import { findClient } from './node-calls.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
 import type { NodePoller } from './watched-nodes.ts';
 
-const PAGE_SIZE = 50;
 /** How many nodes are asked about a key at once. */
 const CONCURRENT_CALLS = 16;
 
@@ -29,7 +28,8 @@ export async function listEntries(
 ): Promise<Pick<ListEntriesResponse, 'entries' | 'hasMore'>> {
   const client = await findClient(poller, node);
   const wanted = foldForSearch(search);
-  const pageSize = wanted === '' ? Math.min((page + 1) * PAGE_SIZE + 1, 1000) : undefined;
+  const first = page * ENTRIES_PER_PAGE;
+  const pageSize = wanted === '' ? Math.min(first + ENTRIES_PER_PAGE + 1, 1000) : undefined;
   const entries: Entry[] = [];
   let skipped = 0;
   let pageToken = '';
@@ -37,8 +37,8 @@ export async function listEntries(
     signal.throwIfAborted();
     const listed = await client.list({ prefix, pageSize, pageToken }).catch(passRefusal);
     for (const entry of listed.entries) {
-      if (!foldForSearch(entry.key).includes(wanted) || skipped++ < page * PAGE_SIZE) continue;
-      if (entries.length === PAGE_SIZE) return { entries, hasMore: true };
+      if (!foldForSearch(entry.key).includes(wanted) || skipped++ < first) continue;
+      if (entries.length === ENTRIES_PER_PAGE) return { entries, hasMore: true };
       entries.push({ ...entry, value: entry.value!.slice(0, maxValueLength).toWellFormed() });
     }
     pageToken = listed.nextPageToken;

@@ -1,4 +1,5 @@
 import type { Entry } from '../../../../../base/gen/gossip/v1/entries_pb.ts';
+import { ENTRIES_PER_PAGE } from '../../../search.ts';
 import { count } from '../../format.ts';
 import { linkWith, useInUrl } from '../../place.ts';
 import { Heads } from '../../table.tsx';
@@ -6,8 +7,6 @@ import { MarkedText } from './marked-text.tsx';
 import { findRevision, type Source } from './source.ts';
 import { useLive } from './use-live.ts';
 
-/** As in ListEntries. */
-const PAGE_SIZE = 50;
 const PREVIEW_LENGTH = 60;
 const MAX_PAGE = 100_000;
 
@@ -120,7 +119,7 @@ function describePage(
   { search, page, entries, hasMore }: Filter & { entries: readonly Entry[]; hasMore: boolean },
   total: number,
 ): string {
-  const first = page * PAGE_SIZE + 1;
+  const first = page * ENTRIES_PER_PAGE + 1;
   const last = first + entries.length - 1;
   if (entries.length === 0) {
     if (page > 0) return 'This page has no keys.';
