@@ -56,8 +56,8 @@ export async function openClient(flags: ClientFlags): Promise<Client> {
 export async function openCurrentClient(flags: ClientFlags): Promise<Client> {
   const failover = await openFailover(flags);
   const client = createClient(failover, printError);
-  // This picks the node, or says what is wrong.
-  await client.members();
+  // Any read picks the node, or says what is wrong.
+  await client.get('-');
   const end = performance.now() + CATCH_UP_MS;
   while (await failover.isCatchingUp()) {
     if (performance.now() > end)

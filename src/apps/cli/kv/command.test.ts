@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
+import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -183,6 +185,24 @@ testKv(
       assert.ok(JSON.stringify(values()) === JSON.stringify(before));
     }),
 );
+
+testKv('export needs only the methods of 0.2.0, for the upgrade', async ({ node, entries }) => {
+  entries.put('k', 'v');
+  const proxy = createServer((incoming, response) => {
+    const { url, method, headers } = incoming;
+    if (!/EntryService\/(Get|List)$|Health\/Check$/.test(url)) return response.writeHead(404).end();
+    const target = node.replace('--node=', 'http://') + url;
+    incoming.pipe(
+      request(target, { method, headers }, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+      ),
+    );
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const { stdout } = await gossip('kv', 'export', `--node=127.0.0.1:${proxy.address().port}`);
+  proxy.close();
+  assert.equal(JSON.parse(stdout).entries, [{ key: 'k', value: 'v' }]);
+});
 
 testKv('a damaged backup changes nothing', async ({ kv, entries, values }) => {
   entries.put('app/kept', 'v');
