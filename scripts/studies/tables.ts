@@ -35,7 +35,7 @@ export function describeCutOffs(graphs: readonly ComparedGraph[]): string {
     runs += rows[0].runs;
     cutOff += rows[0].cutOff ?? 0;
   }
-  return `With each strategy, the crashes [cut off](../../concepts/faults.md#runs-that-are-cut-off) ${cutOff} of ${runs} runs. These count until the rumor can spread no further, unless it was the source that was cut off.`;
+  return `With each strategy, the crashes [cut off](../../docs/concepts/faults.md#runs-that-are-cut-off) ${cutOff} of ${runs} runs. These count until the rumor can spread no further, unless it was the source that was cut off.`;
 }
 
 /** Returns the mean rounds of a row. Throws if a run reached the limit of rounds. */

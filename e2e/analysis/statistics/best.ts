@@ -1,5 +1,5 @@
 /**
- * Checks the picks and intervals of `best` against many more runs, and prints the table of docs/project/validation.md:
+ * Checks the picks and intervals of `best` against many more runs, and prints the table of the README beside it:
  * `node e2e/analysis/statistics/best.ts [seeds, 20]`. No constant of the search was chosen on these graphs.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Checks that the interval which a command prints with default settings holds for other seeds, and prints the table of
- * docs/project/validation.md: `node e2e/analysis/statistics/defaults.ts [part of a command]`.
+ * the README beside it: `node e2e/analysis/statistics/defaults.ts [part of a command]`.
  */
 
 import { fileURLToPath } from 'node:url';

@@ -1,7 +1,7 @@
 /**
  * Measures how often the 95 % intervals of the outcomes of deliveries contain the truth, and how often a limit that is
  * just too tight is met. The truth is the value in 2,000 simulated runs, from which each trial draws its runs. Prints
- * the table of docs/project/validation.md: `node e2e/analysis/statistics/deliveries.ts [trials, 300]`. Exits with 1 on a miss.
+ * the table of the README beside it: `node e2e/analysis/statistics/deliveries.ts [trials, 300]`. Exits with 1 on a miss.
  */
 
 import { estimate } from '../../../src/analysis/compare/data/estimate.ts';

@@ -1,6 +1,6 @@
 /**
  * Measures how often the 95 % interval of a rate contains the true rate, for events that come alone and in clusters, and
- * prints the table of docs/project/validation.md: `node e2e/analysis/statistics/rates.ts [trials, 2000]`. Exits with 1 if it is too rare.
+ * prints the table of the README beside it: `node e2e/analysis/statistics/rates.ts [trials, 2000]`. Exits with 1 if it is too rare.
  */
 import { meanInterval, rateInterval } from '../../../src/base/statistics/index.ts';
 import { seededDraw } from '../../../src/base/statistics/seeded-draw.fixture.ts';

@@ -30,15 +30,15 @@ const sections = [
 ];
 const page = `# How close to the real libraries
 
-This page compares Gossip's timed models with measurements of real implementations. [Validation](../project/validation.md) gives an
+This page compares Gossip's timed models with measurements of real implementations. [Validation](../../../../docs/project/validation.md) gives an
 overview, and lists what was not compared.
 
-The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. No
+The [timed protocols](../../../../docs/reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. No
 constant is fitted to the numbers below. Where a rule was chosen after measuring, its section says so.
 
 \`${COMMAND}\` runs all cases in about half an hour, and fails if they miss their tolerances.
 With \`--update\`, it writes this page and the CSV files of single cases that it links to. In those files, \`real\` is the measured value
-and \`gossip\` the simulated one. [\`e2e/simulator/real-libraries\`](../../e2e/simulator/real-libraries/README.md) has the measurements, and explains the columns
+and \`gossip\` the simulated one. [\`e2e/simulator/real-libraries\`](../README.md) has the measurements, and explains the columns
 that describe a case.
 
 ${sections.map(({ text }) => text).join('\n')}`;

@@ -88,7 +88,7 @@ export function compareChitchat(every = 1): Section {
 
 \`scuttlebutt\` is compared with the crate chitchat 0.13.0 in ${cases.length} cases. The first ${first.length} were known when the model was written. The other
 ${heldOut.length} were *held out*: they were chosen before the model had run them, and measured with a second harness.
-[\`chitchat.csv\`](real-libraries/chitchat.csv) has the main outcomes of each case.
+[\`chitchat.csv\`](chitchat.csv) has the main outcomes of each case.
 
 ${table(['outcome', 'tolerance', 'first cases', 'median difference', 'largest', 'held-out cases', 'median difference', 'largest'], summaries)}
 
@@ -105,7 +105,7 @@ The unmodified crate ran under tokio's paused clock, with wire format V0 and nam
 after exactly one latency, and lost datagrams independently. In \`fragments\`, it lost each IP fragment independently instead. The first nodes started
 within the first interval and joined through the seeds. Slow nodes and churn were not measured.
 
-[\`e2e/simulator/real-libraries\`](../../e2e/simulator/real-libraries) has each case's numbers and flags. Gossip runs those flags with the seed 1, as often as the
+[\`e2e/simulator/real-libraries\`](..) has each case's numbers and flags. Gossip runs those flags with the seed 1, as often as the
 crate ran. An outcome misses if the gap between the two 95 % intervals exceeds the tolerance, or if only one side has a value. With
 fewer than ${MIN_EVENTS} false deaths in the crate, the two Poisson intervals must overlap. The crate's rolling restart kept an exact
 timetable, so the check adds \`:stagger=0s\` to it.

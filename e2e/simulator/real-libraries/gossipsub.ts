@@ -143,7 +143,7 @@ Gossip simulates each case ${RUNS} times through \`gossip run\`, on the same gra
 nodes, and which end of a connection dialed are drawn again for each run. The library's mean is that of three runs, so a part of
 each difference is due to chance.
 
-[\`gossipsub.csv\`](real-libraries/gossipsub.csv) has the outcomes of each case.
+[\`gossipsub.csv\`](gossipsub.csv) has the outcomes of each case.
 
 | in that file | meaning |
 |---|---|

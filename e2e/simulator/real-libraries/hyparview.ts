@@ -117,7 +117,7 @@ ${table(['settings', '`delivered`', '`largest_part` at the end'], [first, ...oth
 The share delivered thus depends on how long the repair takes, compared with how long items are published. The paper counts cycles
 instead of time. In Gossip, a crashed node is silent. A survivor that gets no item finds its dead neighbors only by its shuffles,
 one each minute, so the repair takes some minutes.
-The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
+The nodes that are missing at the end are in [islands](../../../../docs/guides/failure-detection.md#hyparview).`;
 }
 
 /** Runs the experiment of iroh-gossip's tests, and returns its part of the page. */

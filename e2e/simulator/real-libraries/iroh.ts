@@ -58,7 +58,7 @@ ${table(['outcome', '`--preset iroh`: median error', 'largest error', 'default: 
 
 The first three outcomes must have a median error of at most ${percent(TOLERANCE)}. The cases share seeds, so their errors are not independent.
 With crashes, Gossip counts fewer bytes, because a congestion window holds back messages to dead peers, whereas the measurement counts
-every write. [\`iroh.csv\`](real-libraries/iroh.csv) lists one case in ${LISTED}, with \`--preset iroh\`.
+every write. [\`iroh.csv\`](iroh.csv) lists one case in ${LISTED}, with \`--preset iroh\`.
 
 In the measurement, a message took one latency and was never lost. A write to a crashed node failed after 10 s, and a node learned of a
 closed connection after one latency. That last choice matters: if closes are never reported, the mean view of 200 nodes at 50 ms has 4.42 peers

@@ -74,7 +74,7 @@ a node wait longer. No library was measured for this. Lifeguard's authors report
 their controlled tests (Dadgar, Phillips and Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", 2018).
 Their experiments differ from this one, so only the direction and the order of magnitude can be compared.
 
-Here, ${SLOW} of ${NODES} nodes are [slow](../concepts/faults.md#faults-in-time) all the time, with the preset \`lan\`, a latency of 1 ms and no loss. The table
+Here, ${SLOW} of ${NODES} nodes are [slow](../../../../docs/concepts/faults.md#faults-in-time) all the time, with the preset \`lan\`, a latency of 1 ms and no loss. The table
 has \`healthy_deaths\` for each node and hour, from ${RUNS.slow} runs of ${DURATION} s, with 95 % confidence intervals:
 
 ${table(['delay', 'without Lifeguard', 'with Lifeguard', 'times rarer'], deaths)}

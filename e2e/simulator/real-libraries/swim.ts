@@ -128,7 +128,7 @@ export async function compareSwim(stride = 1): Promise<Section> {
   const text = `## SWIM
 
 \`swim\` is within tolerance in ${verdicts.length - missed.length} of ${verdicts.length} measurements of hashicorp/memberlist 0.7.0.
-[\`swim.csv\`](real-libraries/swim.csv) lists them all. Traffic is for each node and second, and false alarms are for each node and hour.
+[\`swim.csv\`](swim.csv) lists them all. Traffic is for each node and second, and false alarms are for each node and hour.
 
 ${table(['scenario', 'outcome', 'within tolerance', 'median difference', 'largest difference', 'tolerance'], summary)}
 
@@ -141,7 +141,7 @@ so the check allows ${MAX_MISSES} misses. ${missed.length === 0 ? 'There is none
 
 The unmodified library ran under virtual time, on a network that delivers after exactly one latency and loses each datagram with the
 same probability. Clusters were fully joined and quiet. Names have 9 bytes, and metadata 8. Bytes are payload, without headers.
-Gossip simulates each case through [\`simulate\`](../reference/library.md) with the seed 1, and with \`reconnectInterval=0\`, since
+Gossip simulates each case through [\`simulate\`](../../../../docs/reference/library.md) with the seed 1, and with \`reconnectInterval=0\`, since
 memberlist ran without Serf. The cases have 16 or 64 nodes, a latency of 1 or 25 ms, and up to 40 % loss.
 
 | scenario | what happens | the library | Gossip |

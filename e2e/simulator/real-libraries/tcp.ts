@@ -147,7 +147,7 @@ set after the measurements.${missed.length > 0 ? ` Beyond them: ${missed.join(';
 The ${exempt.length} cases with several receivers and no restart after idle have no tolerance of their own. Their errors range from ${percent(Math.min(...exempt))} to +${percent(Math.max(...exempt))}:
 the real uplink was one queue of 1,000 packets, which large windows fill in bursts and can overflow.
 
-[\`tcp.csv\`](real-libraries/tcp.csv) has the mean time of each case in milliseconds, also with \`--streams retransmitted\`.
+[\`tcp.csv\`](tcp.csv) has the mean time of each case in milliseconds, also with \`--streams retransmitted\`.
 
 Linux 7.3 ran CUBIC with \`TCP_NODELAY\` and default buffers between network namespaces, whose link delayed packets and lost them
 independently in both directions. A connection carried ${MESSAGES} messages, each 3 s after the last had arrived everywhere, and the first
