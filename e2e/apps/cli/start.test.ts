@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { gossip } from '../../../src/apps/cli/command.fixture.ts';
 import { needs } from '../../../src/base/needs.fixture.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { until } from '../../../testing/until.ts';
@@ -24,10 +25,23 @@ test('npm start and deno task start are the same command', () => {
   assert.is(tasks.start, scripts.start.replace(/^node /, 'deno run -A '));
 });
 
+test('at least 57 of 60 seeds name a winner', async () => {
+  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
+  // A seed gives the same runs in memory.
+  const words = scripts.start.replace('node-services', 'memory').split(' ').slice(2);
+  const flags = [...words, '--history', 'none', '--results', temporaryFolder()];
+  let winners = 0;
+  for (let seed = 1; seed <= 60; seed++) {
+    const { stdout } = await gossip(...flags, '--seed', `${seed}`);
+    if (stdout.startsWith('On karate, untold_betweenness is fastest:')) winners++;
+  }
+  assert.ok(winners >= 57, `only ${winners} do`);
+});
+
 needs(test, 'POSIX')('it ranks algorithms on node services, and says how to see them', () => {
   const results = temporaryFolder();
   const first = start(results);
-  assert.match(first.stdout, /^On karate, betweenness_weighted .*fastest/m);
+  assert.match(first.stdout, /^On karate, untold_betweenness is fastest/m);
   assert.match(first.stderr, /^Ran 45 runs on 34 node services in [1-4] process/m);
   const second = start(results);
   assert.is(second.stdout, first.stdout);
