@@ -7,7 +7,7 @@ const UNRELEASED = '## [Unreleased]\n';
 
 const [version] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version ?? '')) {
-  console.error('Name the version, such as 0.2.0.');
+  console.error('Name the version, such as 0.3.0.');
   process.exit(2);
 }
 let text = readFileSync(FILE, 'utf8');
