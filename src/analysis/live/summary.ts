@@ -14,6 +14,7 @@ import { mainOutcomes } from '../compare/data/kinds/main-outcomes.ts';
 import { measurementOf } from '../compare/data/late-runs.ts';
 import { pooledValue, readDeliveries } from '../compare/data/pooled.ts';
 import type { Sample } from '../compare/data/samples.ts';
+import { withoutStalled } from '../compare/data/stalled.ts';
 import { defaultStatistic, listProtocolOutcomes } from '../compare/data/statistic.ts';
 import { byLevels, nameText } from '../compare/data/variables.ts';
 import { medianLatencies } from './latencies.ts';
@@ -185,7 +186,7 @@ function createLiveRow(sample: LiveSample, name: string, isLate: boolean): LiveR
         outcome.name,
         isPooled(outcome) && hasOutcome(sample, outcome.name)
           ? poolLiveOutcome(sample, outcome)
-          : summarizeLiveOutcome(runs, outcome.name),
+          : summarizeLiveOutcome(withoutStalled(sample, outcome).runs, outcome.name),
       ]),
     ),
   };

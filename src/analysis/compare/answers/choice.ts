@@ -205,7 +205,10 @@ function choiceNotes(choice: Choice): DraftNote[] {
   const { requirements, cases } = choice;
   const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   const counts = candidates.map(({ cost }) => cost.runs);
-  const runs = rangeText(counts);
+  const runs = rangeText([
+    ...counts,
+    ...candidates.flatMap(({ checks }) => checks.flatMap((check) => check.runs || [])),
+  ]);
   const minRuns = Math.min(...new Set(counts));
   const assuming = requirements.filter(assumesNoOutliers);
   const maxima = requirements.filter(({ statistic }) => statistic.kind === 'maximum');

@@ -38,6 +38,7 @@ import { estimateText } from '../data/estimate.ts';
 import { durationSentences } from '../data/kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../data/pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../data/protocol-descriptions.ts';
+import { isMeanTime } from '../data/stalled.ts';
 import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../data/statistic.ts';
 import { withScope } from '../questions/findings/sentences.ts';
 import { deliveredShare, estimateIn, knownMean } from '../questions/summarize.ts';
@@ -181,6 +182,7 @@ export const TIMED_PRESENTATION: Presentation<TimedOutcomeRow> = {
     const isMixed = new Set(rows.map(({ timedKind }) => timedKind.isBroadcast)).size > 1;
     return [
       ...warnings('caveat', ...fairnessSentences(rows)),
+      ...warnings('cut-off', statistics.some(isMeanTime) && explainStalledTimes(rows)),
       ...warnings(
         'protocol',
         ...generalCaveats(rows),
@@ -239,7 +241,6 @@ export const TIMED_PRESENTATION: Presentation<TimedOutcomeRow> = {
       ...warnings(
         'partial',
         isPartial('delivered') && !rows.every(isCompleteIfPublished) && PARTIAL_MEANS_NOTE,
-        explainStalledTimes(rows),
       ),
       ...explanations(
         'partial',

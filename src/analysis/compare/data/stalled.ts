@@ -16,10 +16,14 @@ export function isStalledFor(
   return dimension === 'rounds' && missing?.policy === 'censored' && hasStalled(run, settings);
 }
 
+/** Whether an outcome is a delivery time that covers only the deliveries that happened. */
+export function isMeanTime({ subject, missing }: Outcome): boolean {
+  return subject === 'delivery time' && missing?.policy === 'partial';
+}
+
 /** Returns an experiment with only the runs that tell something about an outcome. For rounds, these may be none. */
 export function withoutStalled<Runs extends Experiment>(experiment: Runs, outcome: Outcome): Runs {
-  const isMeanTime = outcome.subject === 'delivery time' && outcome.missing?.policy === 'partial';
-  const runs = isMeanTime
+  const runs = isMeanTime(outcome)
     ? listReachingMost(experiment)
     : experiment.runs.filter((run) => !isStalledFor(outcome, run, experiment));
   return { ...experiment, runs };

@@ -87,6 +87,15 @@ for (const protocol of ['flood', 'push-pull --period 100ms']) {
   });
 }
 
+test('a verdict on a mean time says which runs it leaves out', () =>
+  inFolder({}, async (folder) => {
+    const flags = '--protocol flood --source 16 --crash 0.3@0s --seed 2 --require mean_ms<=200';
+    const more = ['--explain', '--results', folder];
+    const { stdout } = await gossip('compare', KARATE, ...flags.split(' '), ...more);
+    assert.match(stdout, 'leave out 7 of 30 runs');
+    assert.match(stdout, 'Each value is from 23 to 30 runs');
+  }));
+
 test('a source that is always down has no time, meets no limit, and starts no search', () =>
   inFolder({}, async (folder) => {
     const flags = '--start source --source 0 --crash name=0@1 --seed 1'.split(' ');
