@@ -33,7 +33,10 @@ function checkCases({ misses, csv }: Section): string[] {
 /** Checks the tables on the page too. */
 function checkWhole(section: Section): string[] {
   const rows = section.text.match(/^\|.*/gm)!;
-  return [...checkCases(section), ...findMissing('e2e/simulator/real-libraries/comparison/README.md', rows)];
+  return [
+    ...checkCases(section),
+    ...findMissing('e2e/simulator/real-libraries/comparison/README.md', rows),
+  ];
 }
 
 function findMissing(file: string, lines: readonly string[]): string[] {
