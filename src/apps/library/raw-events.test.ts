@@ -225,6 +225,12 @@ function measureViews(events, { nodes, duration, fault }, protocol) {
   };
 }
 
+/** Returns the runs that reached at least half of the nodes, or all if none did. */
+function withoutStalled(runs) {
+  const spread = runs.filter(({ times }) => mean(times.map((time) => +(time < Infinity))) >= 0.5);
+  return spread.length > 0 ? spread : runs;
+}
+
 /** Returns the value of a column for all runs, and by how much the table may exceed it. */
 function summarize(runs, id, deadline) {
   const times = runs.flatMap((run) => run.times).sort((a, b) => a - b);
@@ -305,7 +311,8 @@ test('each cell of the default table follows from the raw deliveries, sends and 
     for (const [at, { id, type }] of columns.entries()) {
       const { value, text } = rows[0][at];
       if (type !== 'number') continue;
-      const [expected, excess] = summarize(runs, id, given.deadline);
+      const counted = id === 'mean_ms' && kind === 'crash' ? withoutStalled(runs) : runs;
+      const [expected, excess] = summarize(counted, id, given.deadline);
       assert.is(text === 'not reached', expected === null && id.startsWith('delivery_'), id);
       // A lower bound, or a mean of only some runs, has only a text.
       if (value === null) continue;

@@ -3,6 +3,7 @@ import { isRemoval, readFaults } from '../../../simulator/evidence/faults.ts';
 import type { OutcomeDeclaration } from '../../../simulator/record/outcome-declaration.ts';
 import { hasStalled } from '../../../simulator/record/stalled.ts';
 import type { Experiment } from './claim.ts';
+import { countExpected } from './pooled.ts';
 import type { ComparedRun } from './samples.ts';
 
 type Outcome = Pick<OutcomeDeclaration, 'dimension' | 'subject' | 'missing'>;
@@ -46,9 +47,11 @@ function listReachingMost(experiment: Experiment): readonly ComparedRun[] {
     (fault) => isRemoval(fault) || (fault.kind === 'partition' && fault.until === Infinity),
   );
   if (!hasSource || !mayCutOff) return runs;
-  const reaching = runs.filter(({ delivered, superseded, published }) => {
-    const arrived = (delivered ?? 1) + (timedKind?.hasUpdates ? superseded! : 0);
-    return arrived > 0 && arrived >= (published ?? 1) / 2;
+  const reaching = runs.filter((run) => {
+    const expected = countExpected(experiment, run);
+    // Results without a histogram have only the share.
+    if (expected === undefined) return (run.delivered ?? 1) >= 0.5;
+    return expected.total > 0 && 2 * expected.late <= expected.total;
   });
   return reaching.length > 0 ? reaching : runs;
 }
