@@ -132,10 +132,20 @@ def read_runs(results):
     runs["sources"] = runs.sources.where(runs.start == "source")
     runs["rounds"] = runs.num_rounds.where(runs.converged | (runs.get("cut_off", 0) > 0), np.inf)
     runs["reached"] = runs.reached if "reached" in runs else runs.converged.map({True: 1, False: np.nan})
+    runs["rounds"] = runs.rounds.mask(have_stalled(runs))
     runs["reached_all"] = runs.reached == 1
     runs["sample"] = runs.groupby(["id", "graph", "execution"]).ngroup()
     runs["setting"] = runs.groupby(SETTINGS, dropna=False).ngroup()
     return runs.reset_index(drop=True)
+
+
+def have_stalled(runs):
+    """Marks the runs whose rumor could not spread, by the rule of docs/concepts/faults.md. Their rounds do not count."""
+    is_lost, cut_off = runs.converged & (runs.value == 1), runs.get("cut_off", 0)
+    is_minority = (cut_off > 0) & (runs.reached + cut_off < 0.9999)
+    told_nobody = (runs.get("useful", 1) == 0) & (is_lost | (cut_off > 0))
+    can_die_out = runs.interest_k.notna() | runs.beta.notna()
+    return (runs.start == "source") & told_nobody.where(can_die_out, is_lost | is_minority)
 
 
 def parts_of(runs, name):
@@ -184,7 +194,9 @@ def estimate(runs, statistic):
     """Returns the value of "rounds" or "rounds:p90" and the ends of its interval; None if it has no value."""
     name, _, summary = statistic.partition(":")
     # A run that stopped at its limit has no total.
-    known = runs[name].where(runs.rounds < np.inf) if name in ("messages", "exchanges") else runs[name]
+    known = runs[name].where(runs.rounds != np.inf) if name in ("messages", "exchanges") else runs[name]
+    if name == "rounds" and known.notna().any():
+        known = known.dropna()
     values = np.sort(known.astype(float).fillna(np.inf).to_numpy())
     count, is_alike = len(values), values[0] == values[-1]
     if summary:
