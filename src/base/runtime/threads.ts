@@ -147,16 +147,17 @@ export async function workInThread<Done>(
   return answer().finally(() => thread.terminate());
 }
 
-/** The worker side of a `WorkThread`: runs the task, and posts its progress, and its result or its `input` error. */
+/** The worker side of a `WorkThread`: runs the task, and posts its progress, and its result or its error. */
 export async function answerWork(
   work: (report: (progress: unknown) => void) => Promise<unknown>,
 ): Promise<void> {
   const reply = await work((progress) => parentPort!.postMessage({ progress })).then(
     (done): Reply<unknown> => ({ done }),
-    (error): Reply<unknown> => {
+    (error): Reply<unknown> | Uncaught => {
       if (error instanceof GossipError && error.code === 'input')
         return { refused: withPlace(error) };
-      throw error;
+      // If this threw, Deno would print the error, and pass it on without its stack.
+      return { uncaught: null, error };
     },
   );
   parentPort!.postMessage(reply);
